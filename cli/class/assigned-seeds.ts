@@ -13,10 +13,10 @@ import { activeAssignments, type StoredTerm } from './term/assignment.ts'
 export function createSeedLookup(
   term: Pick<StoredTerm, 'assignments'>,
 ): (manifest: Manifest, work: LabSubmission) => readonly number[] | undefined {
-  const assignments = activeAssignments(term).map(({ terms }) => ({
-    labs: terms.labs,
-    students: terms.roster ?? [],
-    owned: findOwnership(terms, terms.submissions, terms.roster ?? []).owned,
+  const assignments = activeAssignments(term).map(({ settings }) => ({
+    labs: settings.labs,
+    students: settings.roster ?? [],
+    owned: findOwnership(settings, settings.submissions, settings.roster ?? []).owned,
   }))
   return ({ assignsSeed }, work) => {
     if (assignsSeed !== true) return undefined

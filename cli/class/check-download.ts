@@ -6,11 +6,11 @@ import { studentDeadline, displayName } from './roster/student.ts'
 import { runSanityChecks } from './sanity-checks.ts'
 import { summarizeSubmissions } from './submission-summary.ts'
 import { findUngraded } from './submissions/other-work.ts'
-import type { AssignmentTerms, StoredTerm } from './term/assignment.ts'
-import type { Declaration } from './term/declaration.ts'
+import type { AssignmentSettings, StoredTerm } from './term/assignment.ts'
+import type { GradingDeclaration } from './term/declaration.ts'
 import type { GradedAssignment } from './term/lab-grades.ts'
 import { checkTimeProblems } from './time-problems.ts'
-import { spellingFor } from './spell-option.ts'
+import { wordingFor } from './spell-option.ts'
 
 export interface DownloadCheck {
   /** A summary of the submissions that were found, as sentences. */
@@ -21,15 +21,14 @@ export interface DownloadCheck {
 
 /** Summarizes the downloads once they're part of the term. Throws if a grade depends on a time that we can't read. */
 export function checkDownloads(
-  { downloads }: Declaration,
+  { downloads }: GradingDeclaration,
   term: StoredTerm,
   provisional: readonly GradedAssignment[],
 ): DownloadCheck {
   const lines = new Set<string>()
   const warnings: CliError[] = []
-  for (const { assignment: name, download, locate } of downloads) {
+  for (const { assignment: name, download, label, locate } of downloads) {
     const graded = provisional.find(({ assignment }) => assignment.name === name)!
-    const label = term.terms.classFile === undefined ? '' : `${name}: `
     try {
       const { summary, warning } = checkDownload(download, graded, term)
       for (const line of summary) lines.add(`${label}${line}`)
@@ -41,37 +40,37 @@ export function checkDownloads(
   return { summary: [...lines], warning: warnings[0] }
 }
 
-export function checkDownload(
+function checkDownload(
   download: ReadDownload,
   { assignment, grades }: GradedAssignment,
   term: StoredTerm,
 ): DownloadCheck {
-  const { terms } = assignment
-  const { timeZone, rules } = term.terms
+  const { settings } = assignment
+  const { timeZone, rules } = term.settings
   const { findings, labSubmissions } = download
   const overview: ClassOverview = {
-    ...terms,
+    ...settings,
     ...findings,
-    ...(term.terms.classFile === undefined && term.terms.sheet && { sheet: term.terms.sheet }),
-    labs: download.terms.labs,
-    earlierLabs: download.terms.labs.filter((lab) => !terms.labs.includes(lab)),
+    ...(!term.settings.hasTermGrade && term.settings.sheet && { sheet: term.settings.sheet }),
+    labs: download.settings.labs,
+    earlierLabs: download.settings.labs.filter((lab) => !settings.labs.includes(lab)),
     labSubmissions,
     grades,
-    spell: spellingFor(term.terms),
+    spell: wordingFor(term.settings).spell,
     remarks: [
       ...findings.remarks,
-      ...checkTimeProblems(download.timeProblems, grades.all, { ...terms, timeZone, rules }),
-      ...describeStaleExtensions(terms, timeZone),
+      ...checkTimeProblems(download.timeProblems, grades.all, { ...settings, timeZone, rules }),
+      ...describeStaleExtensions(settings, timeZone),
       ...describeOtherWork(download, term),
     ],
   }
   return {
     summary: summarizeSubmissions(overview),
-    warning: terms.anyway === true ? undefined : runSanityChecks(overview),
+    warning: settings.anyway === true ? undefined : runSanityChecks(overview),
   }
 }
 
-function describeStaleExtensions({ roster, due }: AssignmentTerms, timeZone: string | undefined): string[] {
+function describeStaleExtensions({ roster, due }: AssignmentSettings, timeZone: string | undefined): string[] {
   const stale = (roster ?? []).filter(
     ({ extension }) =>
       extension && 'until' in extension && extension.until !== studentDeadline({ extension }, due, timeZone),
@@ -80,11 +79,8 @@ function describeStaleExtensions({ roster, due }: AssignmentTerms, timeZone: str
   return [`Ignoring extensions that end before the deadline: ${formatNames(stale.map(displayName))}.`]
 }
 
-function describeOtherWork({ otherWork }: ReadDownload, { terms, labSubmissions }: StoredTerm): string[] {
-  const fix =
-    terms.classFile === undefined
-      ? 'add the lab to --labs'
-      : `add this download to the "submissions" of that lab's assignment`
+function describeOtherWork({ otherWork }: ReadDownload, { settings, labSubmissions }: StoredTerm): string[] {
+  const fix = wordingFor(settings).otherWork
   return [...findUngraded(otherWork, labSubmissions)].map(
     ([lab, names]) => `Not grading the work on ${lab} from ${formatNames(names)}. To count it, ${fix}.`,
   )

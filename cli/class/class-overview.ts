@@ -1,11 +1,11 @@
 import type { LabSelection } from './select-labs.ts'
 import type { ClassGrades } from './grades/compute-grades.ts'
 import type { LabSubmission } from './submissions/lab-submission.ts'
-import type { AssignmentTerms } from './term/assignment.ts'
+import type { AssignmentSettings } from './term/assignment.ts'
 import type { SpellOption } from './spell-option.ts'
 
 /** The input to the submission summary and the sanity checks, which both run before grading. */
-export interface ClassOverview extends AssignmentTerms, DownloadFindings {
+export interface ClassOverview extends AssignmentSettings, DownloadFindings {
   /** The submissions in this download, excluding those carried over from earlier runs. */
   readonly labSubmissions: readonly LabSubmission[]
   readonly grades: ClassGrades

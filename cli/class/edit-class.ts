@@ -1,40 +1,85 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { Lock } from '../shared/batch/lock.ts'
 import { StopSignals } from '../shared/batch/stop-signals.ts'
-import { UsageError } from '../shared/failure.ts'
+import { ExecutionError, UsageError } from '../shared/failure.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import { defaultClassFile, toResultsDirectory } from './class-file/find-class-file.ts'
 import type { StoredTerm } from './term/assignment.ts'
-import { storedClassIn } from './history/stored-class.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { displayName, type Student } from './roster/student.ts'
-import { ClassState, stateFile } from './history/state.ts'
-import { matchStudents } from './submissions/match-students.ts'
+import { ClassState, requireResults, stateFile } from './history/state.ts'
+import { matchNames } from './submissions/match-students.ts'
 
-export interface OpenClass {
+/** A results directory that no other command can change until it's closed. */
+export interface LockedClass<Stored = StoredTerm> {
   readonly folder: string
   readonly state: ClassState
-  readonly stored: StoredTerm
+  readonly stored: Stored
+  /** Aborts on a signal, or if another process takes over the lock. */
+  readonly stop: StopSignals
+  readonly takeoverNotice: string | undefined
+  readonly close: () => void
+}
+
+/**
+ * Locks a graded class.
+ *
+ * @param alternative what to do instead of waiting for another command's lock
+ */
+export function lockGradedClass(out: string | undefined, alternative: string): LockedClass {
+  const { stored, ...locked } = lock(findResultsDirectory(out), { alternative })
+  if (stored !== undefined) return { ...locked, stored }
+  locked.close()
+  throw new UsageError(`${locked.folder} hasn't been graded yet.`, 'Run "npx peerlab class grade <class file>" first.')
+}
+
+/**
+ * Creates a results directory or locks it. Throws if its class is no longer the one that we read earlier.
+ *
+ * @param activity what the command has been doing since, as in `during the merge`
+ */
+export function lockResults(folder: string, earlier: StoredTerm | undefined, activity: string): LockedClass<unknown> {
+  mkdirSync(folder, { recursive: true })
+  const locked = lock(folder, { create: true })
+  if (isDeepStrictEqual(locked.stored, earlier)) return locked
+  locked.close()
+  throw new ExecutionError(`Another command changed ${folder} ${activity}.`, 'Run this command again.')
+}
+
+function lock(
+  folder: string,
+  { create = false, ...options }: { readonly create?: boolean; readonly alternative?: string },
+): LockedClass<StoredTerm | undefined> {
+  const path = join(folder, stateFile)
+  // A missing database has a clearer error than a lock file that can't be created.
+  if (!create) requireResults(path)
+  const stop = new StopSignals()
+  let held: Lock | undefined
+  let state: ClassState | undefined
+  const close = (): void => {
+    stop.dispose()
+    state?.close()
+    held?.release()
+  }
+  try {
+    held = Lock.acquire(path, { ...options, operation: 'grading', onLost: () => stop.abort('lock') })
+    state = ClassState.open(path, { create })
+    return { folder, state, stored: state.read(), stop, takeoverNotice: held.takeoverNotice, close }
+  } catch (error) {
+    close()
+    throw error
+  }
 }
 
 /** Runs a quick edit of a graded class while holding its lock. */
-export function editClass(out: string | undefined, edit: (openClass: OpenClass) => void): void {
-  const folder = findResultsDirectory(out)
-  const path = join(folder, stateFile)
-  const state = ClassState.open(path)
-  const stop = new StopSignals()
-  let lock: Lock | undefined
+export function editClass(out: string | undefined, edit: (locked: LockedClass) => void): void {
+  const locked = lockGradedClass(out, 'stop it first')
   try {
-    lock = Lock.acquire(path, { operation: 'grading', alternative: 'stop it first', onLost: () => stop.abort('lock') })
-    const stored = storedClassIn(state)
-    if (stored === undefined)
-      throw new UsageError(`${folder} hasn't been graded yet.`, 'Run "npx peerlab class grade <class file>" first.')
-    edit({ folder, state, stored })
+    edit(locked)
   } finally {
-    stop.dispose()
-    state.close()
-    lock?.release()
+    locked.close()
   }
 }
 
@@ -42,8 +87,8 @@ export function editClass(out: string | undefined, edit: (openClass: OpenClass) 
 export function findStudent(name: string, students: readonly Student[]): Student {
   const exact = students.find(({ id }) => id === name)
   if (exact !== undefined) return exact
-  const matches = matchStudents(
-    [{ name, owners: [{ identifiers: [[name]] }] }],
+  const matches = matchNames(
+    [name],
     students.map((student) => ({ ...student, submission: '' })),
   )
   const ids = matches.owners.get(name) ?? matches.unsure.get(name) ?? []
@@ -63,7 +108,7 @@ export function findStudent(name: string, students: readonly Student[]): Student
  * A class file stands for its results directory. Without --out, tries `./class.yaml`, `./marks`, the current directory,
  * `./grades`, and then the only subdirectory that contains results.
  */
-export function findResultsDirectory(out: string | undefined): string {
+function findResultsDirectory(out: string | undefined): string {
   if (out !== undefined) return resolve(toResultsDirectory(out))
   if (existsSync(defaultClassFile)) return toResultsDirectory(defaultClassFile)
   const hasClass = (folder: string): boolean => existsSync(join(folder, stateFile))

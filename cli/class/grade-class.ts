@@ -1,37 +1,27 @@
-import { mkdirSync } from 'node:fs'
 import { CompilerUnavailable } from '../grading/lab-program.ts'
 import { join } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
-import { Lock } from '../shared/batch/lock.ts'
 import { BatchProgress } from '../shared/batch/progress.ts'
 import { isInShard } from '../shared/batch/shard.ts'
-import { exitCodeOf, StopSignals, type StopReason } from '../shared/batch/stop-signals.ts'
+import { exitCodeOf, type StopSignals, type StopReason } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { ExecutionError, exitCodes, UsageError, inputRequiredError } from '../shared/failure.ts'
 import { formatCount, formatNumber } from '../shared/format.ts'
 import type { Key } from '../grading/key.ts'
-import type { Manifest } from '../grading/lab/manifest.ts'
 import { createSeedLookup } from './assigned-seeds.ts'
-import { listWork } from './history/carry-over-notes.ts'
-import { storedClassIn } from './history/stored-class.ts'
+import { lockResults } from './edit-class.ts'
+import { listWork } from './history/history-notes.ts'
 import { gradeAll } from './grade-all.ts'
-import { gradingDigest, SandboxedGrader, type SubmissionGrader } from './submission-grader.ts'
+import { SandboxedGrader, type SubmissionGrader } from './submission-grader.ts'
 import { prepareClassExams } from './exam/prepare-class-exams.ts'
 import type { GradingPlan } from './plan-grading.ts'
 import { printOpenQuestions, printQuestions } from './questions.ts'
 import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
-import { ClassState, stateFile } from './history/state.ts'
+import type { ClassState } from './history/state.ts'
+import { wordingFor } from './spell-option.ts'
 import { describeResults, describeSchedule } from './term/describe-term.ts'
 import { holdExams } from './term/hold-exams.ts'
 import { combineGrades } from './term/lab-grades.ts'
-import { checkRosterPath, listUploaded, writeOutputs } from './write-outputs.ts'
-
-interface GradingJob {
-  readonly manifest: Manifest
-  readonly labSubmission: LabSubmission
-  readonly assignedSeeds: readonly number[] | undefined
-  readonly digest: string
-}
+import { listUploaded, writeOutputs } from './write-outputs.ts'
 
 interface GradingOutcome {
   readonly done: number
@@ -49,31 +39,20 @@ export async function gradeClass(
   createGrader: (key: Key | undefined) => SubmissionGrader = (key) => new SandboxedGrader(key),
 ): Promise<void> {
   const { term } = plan
-  const { terms } = term
-  const names = terms.submissions.filter((_, i) => isInShard(plan.shard, i))
-  const questionOptions = { folder: plan.out, anyway: terms.anyway === true, carried: term }
+  const { settings } = term
+  const names = settings.submissions.filter((_, i) => isInShard(plan.shard, i))
+  const questionOptions = { folder: plan.out, anyway: settings.anyway === true, term }
   checkShard(plan)
-  if (terms.asked?.roster !== undefined) checkRosterPath(terms.asked.roster, plan.out, term)
   for (const line of plan.summary) (plan.dryRun ? context.out : context.err).line(line)
   if (plan.dryRun) for (const line of describeSchedule(term)) context.out.line(line)
   if (plan.warning !== undefined) throw plan.warning
   // A dry run has no points, so there's nothing to review yet.
   if (plan.dryRun) return printOpenQuestions(context.out, combineGrades(term, plan.provisional), questionOptions)
   printPlan(context, plan, names.length)
-  mkdirSync(plan.out, { recursive: true })
-  const stop = new StopSignals()
-  const path = join(plan.out, stateFile)
-  const lock = Lock.acquire(path, { operation: 'grading', onLost: () => stop.abort('lock') })
-  if (lock.takeoverNotice !== undefined) context.err.line(lock.takeoverNotice)
-  let state: ClassState | undefined
+  const activity = 'while this one was reading the submissions'
+  const { state, stop, takeoverNotice, close } = lockResults(plan.out, plan.earlier, activity)
   try {
-    state = ClassState.open(path, { create: true })
-    if (!isDeepStrictEqual(storedClassIn(state), plan.earlier)) {
-      throw new ExecutionError(
-        `Another command changed ${plan.out} while this one was reading the submissions.`,
-        'Run this command again.',
-      )
-    }
+    if (takeoverNotice !== undefined) context.err.line(takeoverNotice)
     const inShard = new Set(names)
     const labSubmissions = plan.labSubmissions.filter((work) => inShard.has(uploadName(work)))
     const otherShardsWork = new Set(plan.labSubmissions.filter((work) => !inShard.has(uploadName(work))))
@@ -86,8 +65,8 @@ export async function gradeClass(
     const replaceLabs = (): readonly string[] => (plan.replaceGrades ? listUploaded(term) : [])
     const published = isComplete ? writeOutputs(state, plan.out, { replaceLabs }) : undefined
     for (const line of published?.notes ?? []) context.out.line(line)
-    if (published?.term.isDeclared)
-      for (const line of describeResults(published.term, terms.asOf)) context.out.line(line)
+    if (published?.term.hasTermGrade)
+      for (const line of describeResults(published.term, settings.asOf)) context.out.line(line)
     for (const line of examNotes) context.out.line(line)
     report(context, plan, outcome, labSubmissions.length)
     if (plan.oralExams && outcome.stoppedBy === undefined) {
@@ -97,16 +76,14 @@ export async function gradeClass(
     // once.
     if (published !== undefined) printQuestions(context.err, published.grades, questionOptions)
   } finally {
-    stop.dispose()
-    state?.close()
-    lock.release()
+    close()
   }
 }
 
 /** A shard discards other shards' work, so it must not write to another shard's directory. */
 function checkShard(plan: GradingPlan): void {
-  const shard = plan.earlier?.terms.shard ?? plan.term.terms.shard
-  if (shard !== plan.term.terms.shard && !plan.dryRun) {
+  const shard = plan.earlier?.settings.shard ?? plan.term.settings.shard
+  if (shard !== plan.term.settings.shard && !plan.dryRun) {
     const contents = shard === '1/1' ? 'an unsharded class' : `shard ${shard}`
     throw new UsageError(
       `${plan.out} already contains results for ${contents}.`,
@@ -135,31 +112,24 @@ async function gradePending(
   { labSubmissions, createGrader, stop }: PendingWork,
 ): Promise<Omit<GradingOutcome, 'stoppedBy'>> {
   const { manifests, key, jobs, term } = plan
-  const { judgedBy } = term.terms
   const seedsOf = createSeedLookup(term)
-  const parts = labSubmissions.map((labSubmission): GradingJob => {
+  const ungraded = labSubmissions.filter(({ digest }) => state.result(digest) === undefined)
+  // Students with the same code share one result.
+  const pending = [...Map.groupBy(ungraded, (work) => work.digest ?? work).values()].map((copies) => {
+    const labSubmission = copies[0]!
     const manifest = manifests.find(({ id }) => id === labSubmission.lab)!
-    const assignedSeeds = seedsOf(manifest, labSubmission)
-    return {
-      manifest,
-      labSubmission,
-      assignedSeeds,
-      digest: gradingDigest(labSubmission, manifest, judgedBy, assignedSeeds),
-    }
+    return { manifest, labSubmission, assignedSeeds: seedsOf(manifest, labSubmission), copies }
   })
-  const pending = parts.filter(
-    ({ labSubmission, digest }) => state.result(labSubmission.submission, labSubmission.lab)?.digest !== digest,
-  )
-  const before = parts.length - pending.length
+  const before = labSubmissions.length - ungraded.length
   if (before > 0) {
     context.err.line(
-      `Skipping ${formatNumber(before)} of ${formatCount(parts.length, 'lab submissions')} (already graded and unchanged).`,
+      `Skipping ${formatNumber(before)} of ${formatCount(labSubmissions.length, 'lab submissions')} (already graded and unchanged).`,
     )
   }
   const failures: string[] = []
   let done = before
   const progress = new BatchProgress(context, 'lab submissions', () => ({
-    parts: parts.length,
+    parts: labSubmissions.length,
     done,
     before,
     failed: failures.length,
@@ -168,12 +138,15 @@ async function gradePending(
     await gradeAll(
       pending,
       { createGrader, key, jobs, signal: stop.signal },
-      ({ labSubmission: { submission, lab }, digest }, result) => {
-        // A grader failure mustn't affect other submissions. We store no result, so the next run retries this one.
-        const fix = result instanceof CompilerUnavailable ? ` ${result.fix}` : ''
-        if (result instanceof Error) return void failures.push(`${submission}, ${lab}: ${result.message}${fix}`)
-        state.setResult(submission, lab, { digest, report: result })
-        done++
+      ({ labSubmission: { digest }, copies }, result) => {
+        if (result instanceof Error) {
+          // A grader failure mustn't affect other submissions. We store no result, so the next run retries this one.
+          const fix = result instanceof CompilerUnavailable ? ` ${result.fix}` : ''
+          failures.push(...copies.map(({ submission, lab }) => `${submission}, ${lab}: ${result.message}${fix}`))
+        } else {
+          state.storeResult(digest!, result)
+          done += copies.length
+        }
       },
     )
   } finally {
@@ -184,12 +157,12 @@ async function gradePending(
 
 function printPlan({ err }: Context, plan: GradingPlan, inShard: number): void {
   const { shard, key } = plan
-  const { labs, roster, classFile } = plan.term.terms
+  const { labs, roster } = plan.term.settings
   const shardNote =
     shard.count === 1 ? '' : `Shard ${shard.number}/${shard.count} has ${formatCount(inShard, 'submissions')}. `
   err.line(`${shardNote}Labs: ${labs.join(', ') || 'none yet'}.`)
   if (key === undefined) {
-    const option = classFile === undefined ? '--key' : 'a "key"'
+    const option = wordingFor(plan.term.settings).key
     err.line(`Running only the public tests, which students can see. Add ${option} to include hidden tests.`)
   }
   for (const { id, assignsSeed } of plan.manifests) {

@@ -1,42 +1,23 @@
-import { mkdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
-import { Lock } from '../shared/batch/lock.ts'
-import { StopSignals } from '../shared/batch/stop-signals.ts'
+import type { LabReport } from '../grading/report.ts'
 import type { Context } from '../shared/context.ts'
-import { ExecutionError, exitCodes, UsageError } from '../shared/failure.ts'
-import { formatCount } from '../shared/format.ts'
+import { exitCodes, UsageError } from '../shared/failure.ts'
 import { formatNames } from '../shared/format-names.ts'
-import { revisionsOf, type Revisions } from '../grading/lab/revisions.ts'
+import { formatCount } from '../shared/format.ts'
 import { toResultsDirectory } from './class-file/find-class-file.ts'
-import type { ClassTerms } from './grades/class-terms.ts'
-import { carryOverNotes } from './history/carry-over-notes.ts'
-import { followAssignments, type FollowedAssignments } from './history/follow-assignments.ts'
-import { identifyStudents } from './history/identify-students.ts'
-import { readStoredClass, storedClassIn } from './history/stored-class.ts'
+import { lockResults } from './edit-class.ts'
 import { oralSheets, saveOralSheet } from './exam/oral-exams.ts'
 import { printExamPaths } from './exam/prepare-class-exams.ts'
+import { historyNotes } from './history/history-notes.ts'
+import { readStoredClass, type ClassState, type Results } from './history/state.ts'
+import { declareFromShards } from './merge/declare-from-shards.ts'
 import { mergeManualGrades } from './merge/merge-manual-grades.ts'
 import { addSheets, findNewSheets } from './merge/merge-sheets.ts'
-import {
-  combineShards,
-  isClassCopy,
-  readShard,
-  type CombinedShards,
-  type Shard,
-  type ShardSettings,
-} from './merge/read-shards.ts'
+import { combineShards, isClassCopy, readShard, type Shard } from './merge/read-shards.ts'
 import { printQuestions } from './questions.ts'
-import { withPastOf } from './roster/identity.ts'
-import { ClassState, stateFile, type SubmissionResult } from './history/state.ts'
-import { codeKey } from './submissions/lab-submission.ts'
-import { labAssignments, scoredAssignments, type Assignment, type StoredTerm } from './term/assignment.ts'
-import { rejectDeclaredClass } from './term/declare-from-flags.ts'
-import { routeDownload } from './term/route-download.ts'
-import { updateTerm, type AssignmentUpdate, type UpdatedTerm } from './term/update-term.ts'
+import type { StoredTerm } from './term/assignment.ts'
+import { buildTerm, type BuiltTerm } from './term/build-term.ts'
 import { listUploaded, writeOutputs } from './write-outputs.ts'
-import { challengeIdOf } from '../../course/labs/challenges.ts'
-import { spellingFor } from './spell-option.ts'
 
 export interface MergeRequest {
   readonly folders: readonly string[]
@@ -46,9 +27,9 @@ export interface MergeRequest {
 
 /** The merged class, before it has the directories' manual grades. */
 interface Base {
-  readonly term: Pick<UpdatedTerm, keyof StoredTerm | 'kept'>
-  /** The grader's results to add. */
-  readonly results: Shard['results']
+  readonly term: Pick<BuiltTerm, keyof StoredTerm | 'kept'>
+  /** The directories whose grading results to add. */
+  readonly graded: readonly Shard[]
   /** What was merged, as in "4 lab submissions from 2 shards". */
   readonly summary: string
   /** Sentences for the instructor. */
@@ -84,17 +65,10 @@ export function mergeClasses(context: Context, request: MergeRequest): void {
   const own = earlier === undefined ? [] : [{ folder: out, stored: base.term }]
   const merged = mergeManualGrades(base.term, [...own, ...shards])
   const sheets = findNewSheets(target, folders)
-  mkdirSync(target, { recursive: true })
-  const path = join(target, stateFile)
-  const stop = new StopSignals()
-  const lock = Lock.acquire(path, { operation: 'grading', onLost: () => stop.abort('lock') })
-  let state: ClassState | undefined
+  const { state, close } = lockResults(target, earlier, 'during the merge')
   try {
-    state = ClassState.open(path, { create: true })
-    if (!isDeepStrictEqual(storedClassIn(state), earlier))
-      throw new ExecutionError(`Another command changed ${target} during the merge.`, 'Run this command again.')
     addSheets(target, sheets)
-    state.store(merged, selectResults(base, state))
+    state.store(merged, latestResults(base.graded, state))
     for (const sheet of folders.flatMap((folder) => oralSheets(folder).all())) saveOralSheet(target, sheet)
     for (const line of base.remarks) context.err.line(line)
     const { grades, notes } = writeOutputs(state, target, {
@@ -109,19 +83,17 @@ export function mergeClasses(context: Context, request: MergeRequest): void {
       context.out.line('To update the exams, grade the class file into these results, without --shard.')
     printExamPaths(context, state, target)
     reportMissingExams(context, shards)
-    printQuestions(context.err, grades, { folder: target, anyway: merged.terms.anyway === true, carried: base.term })
+    printQuestions(context.err, grades, { folder: target, anyway: merged.settings.anyway === true, term: base.term })
   } finally {
-    stop.dispose()
-    state?.close()
-    lock.release()
+    close()
   }
 }
 
 /** Whether the directory replaces the merged results' settings and adds work to them, as a shard does. */
-function isLaterRun({ stored: { terms } }: Shard, earlier: StoredTerm | undefined): boolean {
+function isLaterRun({ stored: { settings } }: Shard, earlier: StoredTerm | undefined): boolean {
   if (earlier === undefined) return false
-  const { classFile, asOf = 0 } = earlier.terms
-  return classFile === undefined || (classFile === terms.classFile && (terms.asOf ?? 0) > asOf)
+  const { classFile, asOf = 0 } = earlier.settings
+  return classFile === undefined || (classFile === settings.classFile && (settings.asOf ?? 0) > asOf)
 }
 
 /** A copy may be weeks old, so the merged results keep their own class. A new directory continues the first copy's. */
@@ -132,99 +104,41 @@ function continueClass(earlier: StoredTerm | undefined, copies: readonly Shard[]
       'Taking only manual grades and exam sheets. Repeat any "class withdraw" or "class regrade" from the copies here.',
       'To add their downloads, grades, or answers, copy those files and grade the class again.',
     ]
-    return { term: { ...earlier, kept: [] }, results: [], summary, remarks }
+    return { term: { ...earlier, kept: [] }, graded: [], summary, remarks }
   }
   combineShards(copies)
-  const { stored, results } = copies[0]!
-  const term = { ...stored, history: { ...stored.history, fileHashes: {} }, kept: [] }
+  const { stored } = copies[0]!
+  const term = { ...stored, history: { ...stored.history, written: [], fileHashes: {} }, kept: [] }
   const next = `To continue with the merged results, set "out: ${resolve(out)}" in your class file.`
-  return { term, results, summary, remarks: [next] }
+  return { term, graded: copies.slice(0, 1), summary, remarks: [next] }
 }
 
 function addShards(earlier: StoredTerm | undefined, shards: readonly Shard[], target: string): Base {
   const combined = combineShards(shards)
-  const { terms, found } = combined
-  const { earlier: renamed, remarks, ...current } = followRenames(earlier, combined, target)
-  const settings = { ...current.terms, shard: '1/1', revisions: mergeRevisions(earlier?.terms ?? terms, terms) }
-  const term = updateTerm(renamed, settings, toUpdates({ ...combined, ...current }, renamed))
+  const declaration = declareFromShards(combined, earlier, target)
+  const term = buildTerm(declaration)
   return {
     term,
-    results: [...found.values()],
-    summary: `${formatCount(found.size, 'lab submissions')} from ${formatCount(shards.length, 'shards')}`,
-    remarks: [...carryOverNotes(term, target), ...remarks],
+    graded: shards,
+    summary: `${formatCount(combined.work.length, 'lab submissions')} from ${formatCount(shards.length, 'shards')}`,
+    remarks: [...historyNotes(term, target), ...declaration.remarks],
   }
 }
 
-/** Finds each submission's result by its code, and keeps a stored result that was regraded later. */
-function selectResults({ term, results }: Base, state: ClassState): SubmissionResult[] {
-  const byCode = Map.groupBy(results, ({ labSubmission }) => codeKey(labSubmission))
-  return term.labSubmissions.flatMap((work) => {
-    const copies = byCode.get(codeKey(work)) ?? []
-    const { graded } =
-      copies.find(({ labSubmission }) => labSubmission.submission === work.submission) ?? copies[0] ?? {}
-    if (graded === undefined) return []
-    const existing = state.result(work.submission, work.lab)
-    const wasRegraded = existing?.digest === graded.digest && existing.report.gradedAt > graded.report.gradedAt
-    return wasRegraded ? [] : [{ submission: work.submission, ...graded }]
-  })
+/** Keeps a result that was regraded later. */
+function latestResults(shards: readonly Shard[], state: ClassState): Results {
+  const latest = new Map<string, LabReport>()
+  for (const [digest, report] of shards.flatMap(({ results }) => [...results])) {
+    const existing = latest.get(digest) ?? state.result(digest)
+    if (existing === undefined || existing.gradedAt <= report.gradedAt) latest.set(digest, report)
+  }
+  return latest
 }
 
 /** A merged manual grade replaces the platform's, as it would if it had been set here. */
 function newManualLabs(id: string, before: StoredTerm, after: StoredTerm): string[] {
   const isNew = (at: string): boolean => !before.manualGrades.some((grade) => grade.student === id && grade.at === at)
   return after.manualGrades.filter(({ student, at }) => student === id && isNew(at)).map(({ lab }) => lab)
-}
-
-/** The shards don't have the merged results' history, so it's only here that we can tell what has been renamed. */
-function followRenames(
-  earlier: StoredTerm | undefined,
-  { terms, assignments }: ShardSettings,
-  out: string,
-): ShardSettings & Omit<FollowedAssignments, 'assignments'> {
-  const roster = terms.roster && identifyStudents(earlier, terms.roster)
-  const byId = new Map(roster?.map((student) => [student.id, student]))
-  const declared = scoredAssignments({ assignments })
-  const followed = followAssignments(earlier, declared, {
-    out,
-    students: roster ?? [],
-    readScores: ({ scores }) => scores ?? undefined,
-  })
-  const updated = assignments.map((assignment): Assignment => {
-    if (assignment.kind === 'labs') {
-      const rows = assignment.terms.roster?.map((row) => withPastOf(byId.get(row.id)!, row)) ?? null
-      return { ...assignment, terms: { ...assignment.terms, roster: rows } }
-    }
-    const own = followed.assignments.find(({ name }) => name === assignment.name)!
-    // Shards don't grade exams, because the sheets are in the merged results.
-    return own.kind === 'exam' || own.mightBe !== undefined ? own : { ...own, scores: assignment.scores }
-  })
-  return { ...followed, terms: { ...terms, roster }, assignments: updated }
-}
-
-/** Shards that were graded with flags hold one download, which joins the earlier assignments as it would unsharded. */
-function toUpdates(
-  { terms, assignments, found }: CombinedShards,
-  earlier: StoredTerm | undefined,
-): readonly AssignmentUpdate[] {
-  const path = terms.asked?.submissions
-  const work = [...found.values()].map(({ labSubmission }) => labSubmission)
-  if (terms.classFile === undefined) rejectDeclaredClass(earlier)
-  if (terms.classFile === undefined && assignments.length === 1) {
-    // Without --labs, each shard lists only the labs that it found in the download.
-    const earlierLabs = terms.asked?.labs === undefined ? (earlier?.terms.labs ?? []) : []
-    const labs = [...new Set([...earlierLabs, ...terms.labs])].sort()
-    const [only] = labAssignments({ assignments })
-    return routeDownload(earlier, { path, terms: { ...only!.terms, labs }, labSubmissions: work }).updates
-  }
-  return assignments.map((assignment) => {
-    if (assignment.kind === 'labs') {
-      const labSubmissions = work.filter(({ lab }) => assignment.labs.includes(lab))
-      const hasStoredWork = earlier?.labSubmissions.some(({ lab }) => assignment.labs.includes(lab)) === true
-      const labs = hasStoredWork && assignment.isOmitted !== true ? assignment.labs : assignment.terms.labs
-      return { ...assignment, downloads: [{ path, terms: { ...assignment.terms, labs }, labSubmissions }] }
-    }
-    return assignment
-  })
 }
 
 /** Missing exams don't stop the merge, because the grades don't depend on them. */
@@ -235,20 +149,4 @@ function reportMissingExams({ err }: Context, shards: readonly Shard[]): void {
     err.line(`The shard in ${folder} didn't finish the oral exams for ${formatNames(missingExams)}.`)
   err.line('The grades are complete. To get the missing exams, rerun each of these shards and merge again.')
   process.exitCode = exitCodes.couldNotRun
-}
-
-/** New shard directories don't know the class's revisions, and must not ask its students for more than it did. */
-function mergeRevisions(earlier: ClassTerms, shards: ClassTerms): Revisions {
-  const revisions = { ...revisionsOf(earlier) }
-  for (const [lab, revision] of Object.entries(revisionsOf(shards))) {
-    const isGradedIn = ({ labs }: ClassTerms): boolean => labs.some((id) => lab === id || lab === challengeIdOf(id))
-    if (!isGradedIn(shards)) continue
-    if (isGradedIn(earlier) && revision > revisions[lab]!)
-      throw new UsageError(
-        `This class was given revision ${revisions[lab]} of ${lab}, but the shards were graded with revision ${revision}.`,
-        `Grade the shards again with ${spellingFor(shards)('revision', { [lab]: revisions[lab]! })}, or merge into a new directory.`,
-      )
-    revisions[lab] = revision
-  }
-  return revisions
 }

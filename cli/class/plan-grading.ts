@@ -6,6 +6,7 @@ import { atRevision, describeOldRevisions, parseRevision, revisionsOf } from '..
 import { parseCount } from '../shared/batch/parse-count.ts'
 import { parseShard, type Shard } from '../shared/batch/shard.ts'
 import { UsageError } from '../shared/failure.ts'
+import { createSeedLookup } from './assigned-seeds.ts'
 import { checkDownloads, type DownloadCheck } from './check-download.ts'
 import { declareFromFile } from './class-file/declare-from-file.ts'
 import { describeUploads } from './class-file/describe-uploads.ts'
@@ -13,25 +14,25 @@ import { findClassFile } from './class-file/find-class-file.ts'
 import { checkMovedResults } from './class-file/moved-results.ts'
 import type { ClassFile } from './class-file/read-class-file.ts'
 import type { CompareOptions } from './compare-candidates.ts'
-import { carryOverNotes } from './history/carry-over-notes.ts'
-import { readStoredClass } from './history/stored-class.ts'
-import { parseDateOption, parseDateOrder } from './parse-options.ts'
+import { declareFromFlags } from './flags/declare-from-flags.ts'
+import { historyNotes } from './history/history-notes.ts'
+import { readStoredClass } from './history/state.ts'
+import { parseDateOption } from './parse-options.ts'
 import type { GradingRequest } from './grade-options.ts'
-import { graderDigest, SandboxedGrader } from './submission-grader.ts'
+import { graderDigest, gradingDigest, SandboxedGrader } from './submission-grader.ts'
 import type { LabSubmission } from './submissions/lab-submission.ts'
 import type { StoredTerm } from './term/assignment.ts'
-import type { Declaration } from './term/declaration.ts'
-import { declareFromFlags } from './term/declare-from-flags.ts'
+import { buildTerm, type BuiltTerm } from './term/build-term.ts'
+import type { DeclaredSettings, GradingDeclaration } from './term/declaration.ts'
 import { countedLabSubmissions, gradeAssignments, type GradedAssignment } from './term/lab-grades.ts'
-import { updateTerm, type ClassSettings, type UpdatedTerm } from './term/update-term.ts'
-import { spellingFor } from './spell-option.ts'
+import { wordingFor } from './spell-option.ts'
 
 /** Everything that `class grade` needs in order to run. */
-export interface GradingPlan extends RunOptions, DownloadCheck, Pick<Declaration, 'answers'> {
+export interface GradingPlan extends RunOptions, DownloadCheck, Pick<GradingDeclaration, 'answers'> {
   /** The class that was in the results directory when this plan was made. */
   readonly earlier: StoredTerm | undefined
   /** The class with this run's assignments and downloads. */
-  readonly term: UpdatedTerm
+  readonly term: BuiltTerm
   /** The labs to grade. */
   readonly manifests: readonly Manifest[]
   /** The work that counts toward grades, from this run's downloads or earlier ones. */
@@ -68,32 +69,32 @@ export async function planGrading(
   const { out, dryRun, jobs, shard } = options
   const earlier = out === '' ? undefined : readStoredClass(resolve(out))
   if (file !== undefined && request.out === undefined) checkMovedResults(file)
-  const revisions = { ...revisionsOf(earlier?.terms), ...file?.revisions, ...parseRevision(request.revision) }
+  const revisions = { ...revisionsOf(earlier?.settings), ...file?.revisions, ...parseRevision(request.revision) }
   const compare = dryRun ? undefined : { createGrader, onStart, jobs, shard, earlier: earlier?.labSubmissions ?? [] }
   const run = { out, earlier, revisions, compare, anyway: request.anyway === true }
   const declaration = await (file === undefined ? declareFromFlags(request, run) : declareFromFile(file, run))
 
-  const { key, answers } = declaration
-  const spell = spellingFor(declaration.settings)
-  const order = file?.order ?? parseDateOrder(declaration.settings.asked?.dateOrder)
-  const settings: ClassSettings = {
+  const { key, answers, dateOrder: order } = declaration
+  const { spell } = wordingFor(declaration.settings)
+  const settings: DeclaredSettings = {
     ...declaration.settings,
     revisions,
     oralExams: options.oralExams,
     asOf: parseDateOption('--as-of', request.asOf, { zone: declaration.settings.timeZone, order, spell }) ?? now,
-    judgedBy: { grader: graderDigest(), key: key?.id ?? null },
+    gradedWith: { grader: graderDigest(), key: key?.id ?? null },
     shard: `${shard.number}/${shard.count}`,
     ...(run.anyway && { anyway: true }),
   }
-  const term = updateTerm(declaration.earlier, settings, declaration.assignments)
+  const built = buildTerm({ ...declaration, settings })
   const manifests = readManifests()
-    .filter(({ id }) => term.terms.labs.includes(id))
+    .filter(({ id }) => built.settings.labs.includes(id))
     .map((manifest) => atRevision(manifest, revisions))
+  const term = { ...built, labSubmissions: withDigests(built, manifests) }
   const provisional = gradeAssignments(term, () => undefined)
   const check = checkDownloads(declaration, term, provisional)
   const summary = [
     ...check.summary,
-    ...carryOverNotes(term, out),
+    ...historyNotes(term, out),
     ...declaration.remarks,
     ...describeUploads(term),
     ...describeOldRevisions(manifests, (choice) => spell('revision', choice)),
@@ -102,7 +103,7 @@ export async function planGrading(
     ...options,
     out: resolve(out),
     earlier,
-    term: { ...term, terms: { ...term.terms, account: summary } },
+    term: { ...term, settings: { ...term.settings, summary } },
     manifests,
     labSubmissions: countedLabSubmissions(term),
     provisional,
@@ -111,6 +112,17 @@ export async function planGrading(
     summary,
     warning: check.warning,
   }
+}
+
+/** Gives the work that counts the key of its result. Work whose file hasn't been chosen must not find one. */
+function withDigests(term: StoredTerm, manifests: readonly Manifest[]): LabSubmission[] {
+  const counted = new Set(countedLabSubmissions(term))
+  const seedsOf = createSeedLookup(term)
+  return term.labSubmissions.map((work) => {
+    if (!counted.has(work) || work.undecided !== undefined) return work
+    const manifest = manifests.find(({ id }) => id === work.lab)!
+    return { ...work, digest: gradingDigest(work, manifest, term.settings.gradedWith, seedsOf(manifest, work)) }
+  })
 }
 
 function parseRunOptions(request: GradingRequest, file: ClassFile | undefined): RunOptions {

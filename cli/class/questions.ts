@@ -3,14 +3,15 @@ import { formatCount, formatNumber } from '../shared/format.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import type { Output } from '../shared/output.ts'
-import { listWork } from './history/carry-over-notes.ts'
+import { listWork } from './history/history-notes.ts'
 import type { ClassGrades } from './grades/compute-grades.ts'
 import type { UnmatchedSubmission } from './grades/ownership.ts'
-import { describeReview, describeUngraded, reviewAdvice, type ReviewItem } from './outputs/review-list.ts'
+import { hasLostScale } from './grades/student-grade.ts'
+import { describeReview, describeUngraded, reviewAdvice, setCommand, type ReviewItem } from './outputs/review-list.ts'
 import { renameQuestions } from './history/rename-questions.ts'
 import { displayName } from './roster/student.ts'
 import { scoredAssignments } from './term/assignment.ts'
-import type { UpdatedTerm } from './term/update-term.ts'
+import type { BuiltTerm } from './term/build-term.ts'
 
 /** The length of each list in the terminal. The summary page has them in full. */
 const maxListed = 30
@@ -22,7 +23,7 @@ const maxListed = 30
  */
 export function printQuestions(output: Output, grades: ClassGrades, options: QuestionOptions): void {
   // Over a term, nearly every student loses some points.
-  const lowGrades = options.carried?.terms.classFile === undefined ? otherLowGrades(grades) : []
+  const lowGrades = options.term?.settings.hasTermGrade ? [] : otherLowGrades(grades)
   for (const line of [...lowGrades, ...reviewLines(grades, options.folder)]) output.line(line)
   if (!options.anyway && grades.reviews.some(({ isQuestion }) => isQuestion))
     process.exitCode ??= exitCodes.checksFailed
@@ -33,14 +34,18 @@ export function printQuestions(output: Output, grades: ClassGrades, options: Que
 export function printOpenQuestions(
   output: Output,
   grades: ClassGrades,
-  { folder, anyway, carried }: QuestionOptions,
+  { folder, anyway, term }: QuestionOptions,
 ): void {
-  const skippable = [...gradeQuestions(grades, folder), ...(carried ? carryOverQuestions(carried) : [])]
+  const skippable = [...gradeQuestions(grades, folder), ...(term ? termQuestions(term) : [])]
   // An exam reports its own rows when it's graded.
-  const conflicts = scoredAssignments(carried)
+  const conflicts = scoredAssignments(term)
     .filter(({ kind }) => kind === 'imported')
     .flatMap(({ name, conflicts: own = [] }) => own.map(({ message }) => `${name}: ${message}`))
-  const questions = [...(anyway ? [] : skippable), ...(carried ? renameQuestions(carried) : []), ...conflicts]
+  const questions = [
+    ...(anyway ? [] : skippable),
+    ...(term ? [...renameQuestions(term), ...scaleQuestions(term, folder)] : []),
+    ...conflicts,
+  ]
   for (const line of questions) output.line(line)
   if (questions.length > 0) process.exitCode ??= exitCodes.checksFailed
 }
@@ -48,10 +53,10 @@ export function printOpenQuestions(
 interface QuestionOptions {
   readonly folder: string
   readonly anyway: boolean
-  readonly carried?: CarriedClass
+  readonly term?: QuestionedTerm
 }
 
-type CarriedClass = Pick<UpdatedTerm, 'terms' | 'assignments' | 'kept'>
+type QuestionedTerm = Pick<BuiltTerm, 'settings' | 'assignments' | 'manualGrades' | 'kept'>
 
 function otherLowGrades({ all, reviews }: ClassGrades): string[] {
   const reviewed = new Set(reviews.flatMap(({ student, grade }) => (grade === undefined ? [] : student.id)))
@@ -73,7 +78,15 @@ function reviewLines({ reviews }: ClassGrades, folder: string): string[] {
   ]
 }
 
-function carryOverQuestions({ terms, kept }: CarriedClass): string[] {
+function scaleQuestions({ manualGrades, assignments }: QuestionedTerm, folder: string): string[] {
+  const lost = manualGrades.filter((grade) => hasLostScale(grade) && assignments.some(({ name }) => name === grade.lab))
+  return lost.flatMap(({ student, lab, points, outOf }) => [
+    `${lab}: The manual grade of ${points} points for ${safeLine(student)} is above the maximum of ${outOf}, so it doesn't count. Set it again:`,
+    `  ${setCommand({ id: student }, lab, folder)}`,
+  ])
+}
+
+function termQuestions({ settings, kept }: QuestionedTerm): string[] {
   const unclear = kept.filter(({ reason }) => reason === 'unclear')
   return [
     ...(unclear.length === 0
@@ -82,7 +95,7 @@ function carryOverQuestions({ terms, kept }: CarriedClass): string[] {
           `Keeping earlier work because it isn't clear which file to grade in this download: ${listWork(unclear)}.`,
           'Name the file in the roster\'s "submission" column, or use --anyway to keep the earlier grade.',
         ]),
-    ...(terms.sheet?.usesScale === true
+    ...(settings.sheet?.usesScale === true
       ? [
           "This Moodle assignment uses a scale and can't take points, so there's no gradebook-moodle.csv to import.",
           'Set its grade type to "Point" and download the worksheet again, or use --anyway and enter the grades from gradebook.csv.',

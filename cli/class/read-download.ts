@@ -6,28 +6,28 @@ import { isInShard, type Shard } from '../shared/batch/shard.ts'
 import { compareCandidates, type CompareOptions } from './compare-candidates.ts'
 import { selectLabs } from './select-labs.ts'
 import type { DownloadFindings } from './class-overview.ts'
-import type { Download } from './history/carry-over.ts'
 import { withStoredOwners } from './history/stored-owners.ts'
-import { withUploads } from './history/versions.ts'
 import { hasOffset, type DateOptions } from './roster/timestamps.ts'
 import type { Roster } from './roster/roster.ts'
 import type { TimeProblem } from './roster/roster-times.ts'
 import { findSubmissions, matchPeople, type Submission } from './submissions/find-submissions.ts'
-import type { LabSubmission } from './submissions/lab-submission.ts'
+import { hashUpload, toOwner, uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { findOtherWork, type OtherWork } from './submissions/other-work.ts'
 import { readLabSubmissions } from './submissions/read-lab-submissions.ts'
-import { platformTimeProblems, withPlatformTime } from './submissions/submission-times.ts'
-import type { AssignmentTerms, StoredTerm } from './term/assignment.ts'
+import { platformTimeProblems, withPlatformTime, withTimes } from './submissions/submission-times.ts'
+import type { AssignmentRules, StoredTerm } from './term/assignment.ts'
 
 /** A download whose submissions have been read and matched to students, but not graded yet. */
-export interface ReadDownload extends Download<AssignmentTerms> {
+export interface ReadDownload {
+  readonly settings: AssignmentRules
+  readonly labSubmissions: readonly LabSubmission[]
   readonly findings: DownloadFindings
   readonly timeProblems: readonly TimeProblem[]
   /** Edited files of the labs that weren't requested. */
   readonly otherWork: readonly OtherWork[]
 }
 
-export interface DownloadOptions extends Pick<AssignmentTerms, 'due' | 'late' | 'anyway'>, DateOptions {
+export interface DownloadOptions extends Pick<AssignmentRules, 'due' | 'late' | 'anyway'>, DateOptions {
   readonly manifests: readonly Manifest[]
   /** Whether the instructor chose the labs. If not, we skip labs that have no work. */
   readonly labsSpecified: boolean
@@ -53,45 +53,43 @@ export async function readDownload(path: string, options: DownloadOptions): Prom
   const staffIds = new Set(roster?.others.map(({ id }) => id))
   const isStaff = ({ name }: Submission): boolean => byName?.owners.get(name)?.every((id) => staffIds.has(id)) === true
   const fromStudents = found.submissions.filter((submission) => !isStaff(submission))
-  const { allWork: work, otherWork } = await readWork(fromStudents, byName?.files, options)
-  const read = { submissions: fromStudents, work, matches: byName }
-  const {
-    submissions,
-    work: allWork,
-    matches,
-  } = byName && earlier ? withStoredOwners({ ...read, matches: byName }, earlier, roster.students) : read
+  const { allWork, otherWork } = await readWork(fromStudents, byName?.files, options)
+  const workByName = Map.groupBy(allWork, uploadName)
+  const matched = fromStudents.flatMap(({ name, returnTo }) => {
+    const own = workByName.get(name) ?? []
+    const origin = {
+      download: path,
+      returnTo,
+      upload: hashUpload(own),
+      owners: roster?.students.filter(({ id }) => byName?.owners.get(name)?.includes(id)).map(toOwner) ?? [],
+      candidates: byName?.unsure.get(name) ?? [],
+      ...(byName?.files.get(name)?.[0] !== undefined && { isChosen: true as const }),
+    }
+    return own.map((work) => ({ ...work, ...origin }))
+  })
+  const { labSubmissions: stored = [], settings: { labs: settled = [] } = {} } = earlier ?? {}
+  const work = withStoredOwners(matched, stored, roster?.students ?? [])
 
-  const earlierOwners = new Map(earlier?.terms.owners)
-  const ownersOf = (name: string): readonly string[] => matches?.owners.get(name) ?? earlierOwners.get(name) ?? [name]
-  const earlierWork = (earlier?.labSubmissions ?? []).filter(
-    ({ lab, supersededBy }) => supersededBy === undefined && requested.some(({ id }) => id === lab),
-  )
-  const settled = earlier?.terms.labs ?? []
-  const counted = selectLabs([...allWork, ...earlierWork], { requested, labsSpecified, ownersOf, settled })
-  const isIncluded = ([name]: readonly [string, unknown]): boolean => submissions.some((each) => each.name === name)
-  const terms: AssignmentTerms = {
+  const earlierWork = stored.filter(({ lab }) => requested.some(({ id }) => id === lab))
+  const counted = selectLabs([...work, ...earlierWork], { requested, labsSpecified, settled })
+  const settings = {
     labs: counted.manifests.map(({ id }) => id),
     roster: roster?.students ?? null,
     due,
     late,
-    submissions: submissions.map(({ name }) => name),
-    returns: submissions.map(({ name, returnTo }) => [name, returnTo]),
-    ...(matches && { owners: [...matches.owners].filter(isIncluded), unsure: [...matches.unsure].filter(isIncluded) }),
     ...(roster?.sheet && { sheet: roster.sheet }),
     ...(anyway === true && { anyway }),
   }
-  const dated = new Set(roster?.students.flatMap(({ id, handedIn }) => (handedIn === undefined ? [] : id)))
-  const fileNameProblems = submissions.flatMap((submission) => {
-    const undated = ownersOf(submission.name).filter((id) => !dated.has(id))
+  const dated = new Set(roster?.students.filter(({ handedIn }) => handedIn !== undefined).map(({ id }) => id))
+  const fileNameProblems = fromStudents.flatMap((submission) => {
+    const undated = (byName?.owners.get(submission.name) ?? [submission.name]).filter((id) => !dated.has(id))
     return platformTimeProblems(submission, undated, options)
   })
-  const hasLocalTimes = submissions.some(({ submittedAt }) => submittedAt !== undefined && !hasOffset(submittedAt))
-  const downloaded = allWork.filter(({ lab }) => terms.labs.includes(lab))
+  const hasLocalTimes = fromStudents.some(({ submittedAt }) => submittedAt !== undefined && !hasOffset(submittedAt))
+  const countedWork = work.filter(({ lab }) => settings.labs.includes(lab))
   return {
-    path,
-    terms,
-    labSubmissions: withUploads(downloaded, terms, () => path),
-    chosen: new Set([...(matches?.files ?? [])].flatMap(([name, files]) => (files.length === 0 ? [] : name))),
+    settings,
+    labSubmissions: withTimes(countedWork, settings),
     otherWork,
     timeProblems: [...(roster?.timeProblems ?? []), ...fileNameProblems],
     findings: {
@@ -102,7 +100,7 @@ export async function readDownload(path: string, options: DownloadOptions): Prom
       lacksZone: zone === undefined && (roster?.lacksZone === true || hasLocalTimes),
       notRead: found.notRead.map(({ name }) => name),
       drafts: found.drafts,
-      flaggedLate: submissions.flatMap(({ name, isLate }) => (isLate === true ? name : [])),
+      flaggedLate: fromStudents.filter(({ isLate }) => isLate).map(({ name }) => name),
       staffSubmissions: found.submissions.filter(isStaff).map(({ name }) => name),
     },
   }

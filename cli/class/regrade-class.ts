@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { findResultsDirectory } from './edit-class.ts'
-import { Lock } from '../shared/batch/lock.ts'
+import { lockGradedClass } from './edit-class.ts'
 import { BatchProgress } from '../shared/batch/progress.ts'
 import { parseCount } from '../shared/batch/parse-count.ts'
-import { exitCodeOf, StopSignals } from '../shared/batch/stop-signals.ts'
+import { exitCodeOf } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { ExecutionError, UsageError } from '../shared/failure.ts'
 import { columns, formatCount } from '../shared/format.ts'
@@ -20,10 +19,8 @@ import { gradeAll } from './grade-all.ts'
 import { SandboxedGrader, type SubmissionGrader } from './submission-grader.ts'
 import { parseLabList } from './parse-options.ts'
 import { printQuestions } from './questions.ts'
-import type { ClassTerms } from './grades/class-terms.ts'
-import { ClassState, stateFile } from './history/state.ts'
+import type { ClassSettings } from './grades/class-settings.ts'
 import { writeOutputs } from './write-outputs.ts'
-import { storedClassIn } from './history/stored-class.ts'
 import { countedLabSubmissions } from './term/lab-grades.ts'
 import { readClassFile } from './class-file/read-class-file.ts'
 
@@ -51,36 +48,27 @@ export async function regradeClass(
   request: RegradeRequest,
   createGrader: (key: Key | undefined) => SubmissionGrader = (graderKey) => new SandboxedGrader(graderKey),
 ): Promise<void> {
-  const out = findResultsDirectory(request.folder)
-  const path = join(out, stateFile)
-  const stop = new StopSignals()
-  const state = ClassState.open(path)
-  const lock = Lock.acquire(path, {
-    operation: 'grading',
-    alternative: 'regrade a copy',
-    onLost: () => stop.abort('lock'),
-  })
+  const { folder: out, state, stored, stop, close } = lockGradedClass(request.folder, 'regrade a copy')
   try {
-    const stored = storedClassIn(state)
-    if (stored === undefined)
-      throw new UsageError(`${out} hasn't been graded yet.`, 'Run "npx peerlab class grade <class file>" first.')
-    const { terms } = stored
-    const { manifest, task } = findTask(request, terms)
-    const keyFile = request.key ?? findDeclaredKey(terms)
+    const { settings } = stored
+    const { manifest, task } = findTask(request, settings)
+    const keyFile = request.key ?? findDeclaredKey(settings)
     const key = keyFile === undefined ? undefined : readKey(keyFile)
-    checkKey(terms, key)
+    checkKey(settings, key)
     const jobs = parseCount('--jobs', request.jobs) ?? availableParallelism()
     const seedsOf = createSeedLookup(stored)
-    const pending = countedLabSubmissions(stored).flatMap((labSubmission) => {
-      const before = labSubmission.lab === manifest.id ? state.result(labSubmission.submission, manifest.id) : undefined
+    const ofLab = countedLabSubmissions(stored).filter(({ lab }) => lab === manifest.id)
+    const pending = [...Map.groupBy(ofLab, ({ digest }) => digest)].flatMap(([digest, copies]) => {
+      const labSubmission = copies[0]!
+      const before = state.result(digest)
       const assignedSeeds = seedsOf(manifest, labSubmission)
-      return before === undefined ? [] : [{ manifest, tasks: [task], labSubmission, assignedSeeds, before }]
+      return before === undefined ? [] : [{ manifest, tasks: [task], labSubmission, assignedSeeds, before, copies }]
     })
-    const results: { readonly submission: string; readonly digest: string; readonly report: LabReport }[] = []
+    const results = new Map<string, LabReport>()
     const changes: TaskChange[] = []
     const progress = new BatchProgress(context, 'submissions', () => ({
       parts: pending.length,
-      done: results.length,
+      done: results.size,
       before: 0,
       failed: 0,
     }))
@@ -88,15 +76,12 @@ export async function regradeClass(
       await gradeAll(
         pending,
         { createGrader, key, jobs, signal: stop.signal },
-        ({ labSubmission: { submission }, before }, result) => {
-          if (result instanceof Error) throw graderFailure(submission, result)
+        ({ labSubmission, before, copies }, result) => {
+          if (result instanceof Error) throw graderFailure(labSubmission.submission, result)
           const after = result.tasks.find(({ id }) => id === task)!
-          results.push({
-            submission,
-            digest: before.digest,
-            report: { ...withTask(before.report, after), gradedAt: result.gradedAt },
-          })
-          changes.push({ submission, before: before.report.tasks.find(({ id }) => id === task)!, after })
+          results.set(labSubmission.digest!, { ...withTask(before, after), gradedAt: result.gradedAt })
+          const previous = before.tasks.find(({ id }) => id === task)!
+          changes.push(...copies.map(({ submission }) => ({ submission, before: previous, after })))
         },
       )
     } finally {
@@ -118,16 +103,14 @@ export async function regradeClass(
     const { grades, notes } = writeOutputs(state, out, { extraFiles: new Map([[file, changesCsv(sorted)]]) })
     printChanges(context, sorted, `${manifest.id}/${task}`, join(out, file))
     for (const line of notes) context.out.line(line)
-    const questionOptions = { folder: out, anyway: terms.anyway === true, carried: { ...stored, kept: [] } }
-    if (terms.shard === '1/1') printQuestions(context.err, grades, questionOptions)
+    const questionOptions = { folder: out, anyway: settings.anyway === true, term: { ...stored, kept: [] } }
+    if (settings.shard === '1/1') printQuestions(context.err, grades, questionOptions)
   } finally {
-    stop.dispose()
-    state.close()
-    lock.release()
+    close()
   }
 }
 
-function findDeclaredKey({ classFile }: ClassTerms): string | undefined {
+function findDeclaredKey({ classFile }: ClassSettings): string | undefined {
   return classFile !== undefined && existsSync(classFile) ? readClassFile(classFile).key?.path : undefined
 }
 
@@ -141,7 +124,7 @@ function graderFailure(submission: string, error: Error): ExecutionError {
 
 function findTask(
   { task, lab }: RegradeRequest,
-  { labs, revisions = {} }: ClassTerms,
+  { labs, revisions = {} }: ClassSettings,
 ): { readonly manifest: Manifest; readonly task: string } {
   const manifests = parseLabList(lab ?? labs.join(',')).filter(({ id }) => labs.includes(id))
   if (manifests.length === 0)
@@ -165,12 +148,12 @@ function findTask(
 }
 
 /** Different keys generate different hidden tests, so their grades aren't comparable. */
-function checkKey({ judgedBy, classFile }: ClassTerms, key: Key | undefined): void {
-  if ((key?.id ?? null) === judgedBy.key) return
+function checkKey({ gradedWith, classFile }: ClassSettings, key: Key | undefined): void {
+  if ((key?.id ?? null) === gradedWith.key) return
   const option = classFile === undefined ? '--key' : '--key or "key" in the class file'
-  if (judgedBy.key === null) throw new UsageError('This class was graded without a key.', `Remove ${option}.`)
+  if (gradedWith.key === null) throw new UsageError('This class was graded without a key.', `Remove ${option}.`)
   throw new UsageError(
-    `This class was graded with key ${judgedBy.key}, but you passed ${key === undefined ? 'no key' : `key ${key.id}`}.`,
+    `This class was graded with key ${gradedWith.key}, but you passed ${key === undefined ? 'no key' : `key ${key.id}`}.`,
     `Pass the original key file with ${option}.`,
   )
 }

@@ -1,5 +1,5 @@
 import type { Manifest } from '../grading/lab/manifest.ts'
-import type { LabSubmission } from './submissions/lab-submission.ts'
+import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 
 /** The labs to grade, and the evidence for choosing them. */
 export interface LabSelection {
@@ -14,28 +14,24 @@ export interface LabSelection {
  * Selects the labs given with --labs, or else every lab that has work. Unmodified starter code isn't work, so
  * submitting the whole repository doesn't add labs. We flag a lab that at most half of the students worked on, because
  * we can't tell whether it was optional practice or most students failed to submit it.
- *
- * @param ownersOf returns the IDs of a submission's students, or the submission's name if there's no roster
  */
 export function selectLabs(
   labSubmissions: readonly LabSubmission[],
   {
     requested,
     labsSpecified,
-    ownersOf,
     settled = [],
   }: {
     readonly requested: readonly Manifest[]
     /** Whether the instructor chose the labs with --labs. */
     readonly labsSpecified: boolean
-    readonly ownersOf: (submission: string) => readonly string[]
     /** Labs that were graded in the previous run, which the instructor doesn't need to confirm again. */
     readonly settled?: readonly string[]
   },
 ): LabSelection {
   const work = labSubmissions.filter(({ missing }) => missing === undefined)
   const countStudents = (labWork: readonly LabSubmission[]): number =>
-    new Set(labWork.flatMap((each) => ownersOf(each.submission))).size
+    new Set(labWork.flatMap((each) => (each.owners?.length ? each.owners.map(({ id }) => id) : uploadName(each)))).size
   const byLab = Map.groupBy(work, ({ lab }) => lab)
   const withWork = requested.filter(({ id }) => countStudents(byLab.get(id) ?? []) > 0)
   const manifests = labsSpecified || withWork.length === 0 ? requested : withWork

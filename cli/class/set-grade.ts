@@ -27,14 +27,14 @@ const reasonHint = 'Add --why to your command, as in --why "demonstrated in pers
 /** Implements `peerlab class set`. A manual grade survives later grading, regrading, and merging. */
 export function setManualGrade({ out: output }: Context, request: SetGradeRequest, now = Date.now()): void {
   editClass(request.out, ({ folder, state, stored }) => {
-    const { terms, history } = stored
+    const { settings, history } = stored
     const target = findTarget(request.lab, stored)
     const { lab } = target
     const former = history.formerStudents.find(
-      ({ student, setMarks }) => student.id === request.student && setMarks.some((grade) => grade.lab === lab),
+      ({ student, manualGrades }) => student.id === request.student && manualGrades.some((grade) => grade.lab === lab),
     )
     if (former !== undefined && request.points === 'none') {
-      const rest = { ...former, setMarks: former.setMarks.filter((grade) => grade.lab !== lab) }
+      const rest = { ...former, manualGrades: former.manualGrades.filter((grade) => grade.lab !== lab) }
       const formerStudents = history.formerStudents.map((each) => (each === former ? rest : each))
       state.store({ ...stored, history: { ...history, formerStudents } })
       output.line(
@@ -42,17 +42,18 @@ export function setManualGrade({ out: output }: Context, request: SetGradeReques
       )
       return
     }
-    const student = findStudent(request.student, listStudents(terms))
+    const student = findStudent(request.student, listStudents(settings))
     if (!target.isGraded) {
       throw new UsageError(
         `${lab} wasn't graded for this class.`,
-        `Choose one of these labs: ${terms.labs.join(', ')}.`,
+        `Choose one of these labs: ${settings.labs.join(', ')}.`,
       )
     }
     const points = parsePoints(request.points, target)
     const at = new Date(now).toISOString()
     const edit = { student: student.id, lab }
-    const grade = points === undefined ? undefined : { ...edit, points, why: requireReason(request.why), at }
+    const grade =
+      points === undefined ? undefined : { ...edit, points, outOf: target.max, why: requireReason(request.why), at }
     if (grade !== undefined || stored.manualGrades.some((each) => each.student === student.id && each.lab === lab))
       state.store(applyManualEdit(stored, { ...edit, grade, times: [at] }))
     const { grades, term, rows, notes } = writeOutputs(state, folder, {
@@ -61,7 +62,7 @@ export function setManualGrade({ out: output }: Context, request: SetGradeReques
     const index = rows.findIndex((row) => row.student.id === student.id)
     const score = rows[index]?.score ?? null
     const pointsTotal = score === null ? undefined : `${formatNumber(score)} of ${grades.all[index]?.max} points`
-    const total = (term.isDeclared ? formatTermGrade(term.students[index]!) : pointsTotal) ?? 'no grade yet'
+    const total = (term.hasTermGrade ? formatTermGrade(term.students[index]!) : pointsTotal) ?? 'no grade yet'
     const action =
       points === undefined ? `removed the manual grade for ${lab}` : `set ${lab} to ${formatNumber(points)} points`
     output.line(`${safeLine(displayName(student))}: ${action}. Total: ${total}.`)
@@ -77,21 +78,21 @@ interface GradeTarget {
   readonly isGraded: boolean
 }
 
-function findTarget(name: string, { terms, assignments }: StoredTerm): GradeTarget {
+function findTarget(name: string, { settings, assignments }: StoredTerm): GradeTarget {
   const assignment = assignments.find((each) => each.name === name)
   if (assignment !== undefined && assignment.kind !== 'labs') return { lab: name, max: assignment.max, isGraded: true }
   const labs = assignment === undefined || assignment.labs.includes(name) ? [name] : assignment.labs
   if (labs.length > 1) throw new UsageError(`${name} has a grade for each lab.`, `Choose one of ${labs.join(', ')}.`)
   try {
     const manifest = requireLab(labs[0]!)
-    return { lab: manifest.id, max: maxPoints(manifest), isGraded: terms.labs.includes(manifest.id) }
+    return { lab: manifest.id, max: maxPoints(manifest), isGraded: settings.labs.includes(manifest.id) }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    const names = assignments.flatMap((each) => (each.kind === 'labs' ? each.terms.labs : each.name))
+    const names = assignments.flatMap((each) => (each.kind === 'labs' ? each.settings.labs : each.name))
     const advice =
-      terms.classFile === undefined
+      settings.classFile === undefined
         ? 'add an assignment to a class file. To write one, run: npx peerlab class init <dir> --from <results>'
-        : `add an assignment to ${terms.classFile}, and run: npx peerlab class grade ${formatArgument(terms.classFile)}`
+        : `add an assignment to ${settings.classFile}, and run: npx peerlab class grade ${formatArgument(settings.classFile)}`
     throw new UsageError(error.message, `Choose one of ${names.join(', ')}.\nFor any other grade, ${advice}`, error)
   }
 }

@@ -10,7 +10,7 @@ import { moduleRoots } from '../shared/module-roots.ts'
 import packageJson from '../package.json' with { type: 'json' }
 import { projectRoot } from '../shared/project.ts'
 import { gradeFiles } from '../labs/grade-submission.ts'
-import type { ClassTerms } from './grades/class-terms.ts'
+import type { ClassSettings } from './grades/class-settings.ts'
 import { contentHash, type LabSubmission } from './submissions/lab-submission.ts'
 import { atChallengeRevision } from '../grading/lab/revisions.ts'
 
@@ -100,7 +100,7 @@ function ungradableReport(
 export function gradingDigest(
   labSubmission: LabSubmission,
   manifest: Manifest,
-  { grader, key }: ClassTerms['judgedBy'],
+  { grader, key }: ClassSettings['gradedWith'],
   assignedSeeds: readonly number[] = [],
 ): string {
   const { id, files, tasks } = manifest

@@ -5,14 +5,14 @@ import { safeLine } from '../../shared/safe-text.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
 import { editClass, findStudent } from './edit-class.ts'
 import { discardOralSheets } from './exam/oral-exams.ts'
-import type { StoredClass } from './history/history.ts'
 import { formatNames } from '../shared/format-names.ts'
-import { findOwnership } from './grades/ownership.ts'
+import { findOwnership, indexSubmissions } from './grades/ownership.ts'
 import { writeOutputs } from './write-outputs.ts'
+import { identityKey } from './roster/identity.ts'
 import { listStudents } from './roster/student.ts'
 import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
-import { assignmentView, labAssignments, type LabAssignment, type StoredTerm } from './term/assignment.ts'
-import { listSubmissions } from './term/update-term.ts'
+import { labAssignments, type StoredTerm } from './term/assignment.ts'
+import { listSubmissions } from './term/build-term.ts'
 
 export interface WithdrawRequest {
   /** A student's ID or name, or the name of a submission. */
@@ -29,11 +29,7 @@ export function withdraw({ out }: Context, request: WithdrawRequest): void {
     const lab = request.lab === undefined ? undefined : (named?.name ?? requireLab(request.lab).id)
     const isSelected = (work: LabSubmission): boolean =>
       lab === undefined || ((named?.labs ?? [lab]).includes(work.lab) && isWork(work))
-    const withdrawn = labAssignments(stored).flatMap((assignment) => {
-      const view = assignmentView(stored, assignment)
-      const names = findSubmissions(request.student, stored, view)
-      return view.labSubmissions.filter((work) => names.includes(uploadName(work)) && isSelected(work))
-    })
+    const withdrawn = findWork(request.student, stored).filter(isSelected)
     if (withdrawn.length === 0) {
       throw new UsageError(
         `There's no stored work from "${safeLine(request.student)}"${lab === undefined ? '' : ` for ${lab}`}.`,
@@ -41,10 +37,12 @@ export function withdraw({ out }: Context, request: WithdrawRequest): void {
       )
     }
     const rest = withoutWork(stored, withdrawn)
-    const { terms, history } = rest
+    const { settings, history } = rest
     // Without a roster, withdrawing a submission also removes its student from the gradebook.
-    const departed = terms.roster === null ? history.students.filter(([id]) => !terms.submissions.includes(id)) : []
+    const departed =
+      settings.roster === null ? history.students.filter(([id]) => !settings.submissions.includes(id)) : []
     state.store(rest)
+    state.discardUnusedResults()
     discardOralSheets(folder, withdrawn)
     const { notes } = writeOutputs(state, folder)
     const from = formatNames([...new Set(withdrawn.map(uploadName))])
@@ -54,9 +52,9 @@ export function withdraw({ out }: Context, request: WithdrawRequest): void {
     }
     for (const line of notes) out.line(line)
     out.line('If you grade a download that contains this work, it counts again.')
-    if (terms.classFile !== undefined)
+    if (settings.classFile !== undefined)
       out.line("Every run reads the class file's downloads, so remove it from those too.")
-    if (labAssignments(rest).some((assignment) => assignment.terms.sheet !== undefined))
+    if (labAssignments(rest).some((assignment) => assignment.settings.sheet !== undefined))
       out.line(
         'This doesn\'t change a grade that\'s already on the platform. To change it, use "npx peerlab class set".',
       )
@@ -70,46 +68,39 @@ function isWork({ missing }: LabSubmission): boolean {
 /** Also removes a submission from an assignment if it has no work left there. */
 function withoutWork(stored: StoredTerm, withdrawn: readonly LabSubmission[]): StoredTerm {
   const rest = stored.labSubmissions.filter((work) => !withdrawn.includes(work))
-  const remains = (name: string, { labs }: LabAssignment): boolean => {
-    const isOwn = (work: LabSubmission): boolean => uploadName(work) === name && labs.includes(work.lab)
-    return !withdrawn.some(isOwn) || rest.some((work) => isOwn(work) && isWork(work))
-  }
-  const assignments = stored.assignments.map((assignment) => {
-    if (assignment.kind !== 'labs') return assignment
-    const { terms, origins } = assignment
-    return {
-      ...assignment,
-      terms: {
-        ...terms,
-        submissions: terms.submissions.filter((name) => remains(name, assignment)),
-        ...(terms.unsure && { unsure: terms.unsure.filter(([name]) => remains(name, assignment)) }),
-      },
-      origins: origins.filter(({ submission }) => remains(submission, assignment)),
-    }
+  const labSubmissions = rest.filter((work) => {
+    const { labs = [work.lab] } = labAssignments(stored).find((each) => each.labs.includes(work.lab)) ?? {}
+    const isSibling = (other: LabSubmission): boolean =>
+      uploadName(other) === uploadName(work) && labs.includes(other.lab)
+    return !withdrawn.some(isSibling) || rest.filter(isSibling).some(isWork)
   })
+  const assignments = stored.assignments.map((each) =>
+    each.kind === 'labs'
+      ? { ...each, settings: { ...each.settings, ...indexSubmissions(labSubmissions, each.settings) } }
+      : each,
+  )
   return {
     ...stored,
     assignments,
-    terms: { ...stored.terms, ...listSubmissions({ assignments }) },
-    labSubmissions: labAssignments(stored).flatMap((assignment) =>
-      rest.filter((work) => assignment.labs.includes(work.lab) && remains(uploadName(work), assignment)),
-    ),
-    history: { ...stored.history, origins: labAssignments({ assignments }).flatMap(({ origins }) => origins) },
+    labSubmissions,
+    settings: { ...stored.settings, ...listSubmissions({ assignments }) },
   }
 }
 
-function findSubmissions(name: string, { terms, history }: StoredTerm, assignment: StoredClass): readonly string[] {
-  const students = listStudents(terms)
-  const isId = students.some(({ id }) => id === name)
-  if (!isId && history.origins.some(({ submission }) => submission === name)) return [name]
-  const student = findStudent(name, [...students, ...history.formerStudents.map((former) => former.student)])
-  const ownOrigins = assignment.history.origins.filter(({ owners }) =>
-    owners.some(({ id, name }) => id === student.id && name === student.name),
+/** Returns the work of the submission with this name, or else of the student and their groups. */
+function findWork(name: string, term: StoredTerm): LabSubmission[] {
+  const students = listStudents(term.settings)
+  const named = term.labSubmissions.filter((work) => uploadName(work) === name)
+  if (named.length > 0 && !students.some(({ id }) => id === name)) return named
+  const student = findStudent(name, [...students, ...term.history.formerStudents.map((former) => former.student)])
+  const identities = [student, ...(student.earlierRows ?? [])].map(identityKey)
+  const shared = labAssignments(students.includes(student) ? term : undefined).map(({ labs, settings }) => ({
+    labs,
+    uploads: findOwnership(settings, settings.submissions, listStudents(settings)).owned.get(student.id) ?? [],
+  }))
+  return term.labSubmissions.filter(
+    (work) =>
+      work.owners?.some((owner) => identities.includes(identityKey(owner))) ||
+      shared.some(({ labs, uploads }) => labs.includes(work.lab) && uploads.includes(uploadName(work))),
   )
-  const ofGroup = students.includes(student)
-    ? findOwnership(assignment.terms, assignment.terms.submissions, listStudents(assignment.terms)).owned.get(
-        student.id,
-      )
-    : []
-  return [...ownOrigins.map(({ submission }) => submission), ...(ofGroup ?? [])]
 }

@@ -1,12 +1,9 @@
-import { existsSync, realpathSync } from 'node:fs'
 import { join, sep } from 'node:path'
-import { UsageError } from '../shared/failure.ts'
+import { isDeepStrictEqual } from 'node:util'
 import { keepLegacyExams } from '../compat/legacy-exams.ts'
-import type { ClassTerms } from './grades/class-terms.ts'
+import type { ClassSettings } from './grades/class-settings.ts'
 import { gradeChanges, newlyGraded, scoresOf } from './history/grade-changes.ts'
-import type { StoredClass } from './history/history.ts'
 import type { ClassState } from './history/state.ts'
-import { storedClassIn, storedReports } from './history/stored-class.ts'
 import { OwnedFiles } from './outputs/owned-files.ts'
 import { PlatformExport, type ReplaceLabs } from './outputs/platform-export.ts'
 import { renderSummaryAndExams } from './outputs/render-pages.ts'
@@ -14,6 +11,7 @@ import { renderReports } from './outputs/render-reports.ts'
 import { letterGradeName, termGradeName } from './roster/named-columns.ts'
 import { scoredAssignments, type StoredTerm } from './term/assignment.ts'
 import { finalGrades, type FinalGrades } from './term/final-grades.ts'
+import { reportFinder } from './term/lab-grades.ts'
 import { findDecreases } from './term/term-reviews.ts'
 
 export interface OutputOptions {
@@ -34,24 +32,32 @@ export function writeOutputs(
   out: string,
   { replaceLabs, extraFiles }: OutputOptions = {},
 ): OutputResult {
-  const stored = storedClassIn(state)
+  const stored = state.read()
   if (stored === undefined) throw new Error(`the class in ${out} must be graded before its outputs can be written`)
   const { history } = stored
   const previous = new Map(history.students)
   const platform = new PlatformExport(previous, replaceLabs)
-  const final = finalGrades(stored, storedReports(state), platform)
+  const final = finalGrades(
+    stored,
+    reportFinder(stored, (digest) => state.result(digest)),
+    platform,
+  )
   const legacyNotes = keepLegacyExams(out)
   const directory = new OwnedFiles(out, history.fileHashes)
   const files = new Map([...renderReports(out, stored, final), ...platform.files])
-  const inputs = [...files.keys()].filter((path) => directory.isForeign(path) && mayBeInput(path, stored.terms))
+  const inputs = [...files.keys()].filter((path) => directory.isForeign(path) && mayBeInput(path, stored.settings))
   for (const path of inputs) files.delete(path)
   for (const [path, page] of renderSummaryAndExams(out, stored, final, [...files.keys()])) files.set(path, page)
 
   // Removing comes first, because "Talk" and "talk" are the same directory on some file systems.
-  for (const path of state.written) if (!files.has(path)) directory.remove(path)
+  for (const path of history.written) if (!files.has(path)) directory.remove(path)
   for (const [path, content] of [...files, ...(extraFiles ?? [])]) directory.write(path, content)
-  state.recordOutputs([...files.keys()], {
+  const { letters } = final.term.rules
+  const otherScales = history.letterScales?.filter((scale) => !isDeepStrictEqual(scale, letters)) ?? []
+  state.storeHistory({
     ...history,
+    letterScales: letters.length === 0 ? otherScales : [...otherScales, letters],
+    written: [...files.keys()],
     fileHashes: directory.hashes,
     students: final.rows.map((row) => {
       const { id } = row.student
@@ -66,7 +72,7 @@ export function writeOutputs(
       ]
     }),
   })
-  const changes = gradeChanges(previous, final.rows, final.term.isDeclared ? newlyGraded(previous, final.rows) : [])
+  const changes = gradeChanges(previous, final.rows, final.term.hasTermGrade ? newlyGraded(previous, final.rows) : [])
   const inputNotes = inputs.map(
     (path) => `Didn't write ${path}, because your own file is there. Move it, update the class file, and grade again.`,
   )
@@ -75,34 +81,13 @@ export function writeOutputs(
 
 /** Returns the names of all the grades that go to the platform. */
 export function listUploaded(term: StoredTerm): string[] {
-  return [...term.terms.labs, ...scoredAssignments(term).map(({ name }) => name), termGradeName, letterGradeName]
+  return [...term.settings.labs, ...scoredAssignments(term).map(({ name }) => name), termGradeName, letterGradeName]
 }
 
 /**
  * Every run reads the class file's inputs again, so we can't move one to the backups. We compare only the end of the
  * path, because the class's directory may have moved. Earlier releases didn't store the paths.
  */
-function mayBeInput(path: string, { classFile, inputs }: ClassTerms): boolean {
-  if (classFile === undefined || !path.endsWith('.csv')) return false
-  return inputs?.some((input) => input.endsWith(join(sep, path))) ?? true
-}
-
-/** Throws if the instructor's roster is at a path that we write to, since every later run needs to read it again. */
-export function checkRosterPath(
-  roster: string,
-  out: string,
-  { terms, history }: StoredClass<Pick<ClassTerms, 'sheet'>>,
-): void {
-  const directory = new OwnedFiles(out, history.fileHashes)
-  const names = ['gradebook.csv', ...(terms.sheet === undefined ? [] : [`gradebook-${terms.sheet.platform}.csv`])]
-  const clash = names.find((name) => !directory.isOurs(name) && isSameFile(join(out, name), roster))
-  if (clash === undefined) return
-  throw new UsageError(
-    `The roster ${roster} would be overwritten, because Peerlab writes its own ${clash} there.`,
-    'Rename the roster, and pass the new name to --roster.',
-  )
-}
-
-function isSameFile(a: string, b: string): boolean {
-  return existsSync(a) && realpathSync.native(a) === realpathSync.native(b)
+function mayBeInput(path: string, { inputs }: ClassSettings): boolean {
+  return path.endsWith('.csv') && (inputs?.some((input) => input.endsWith(join(sep, path))) ?? true)
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { dirname, relative, resolve } from 'node:path'
+import { basename, dirname, relative, resolve } from 'node:path'
 import { readKey } from '../../grading/key.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
@@ -16,8 +16,7 @@ import type { Roster } from '../roster/roster.ts'
 import type { Student } from '../roster/student.ts'
 import { labAssignments, scoredAssignments } from '../term/assignment.ts'
 import { listSources, type AssignmentBase, type Score, type ScoredAssignment } from '../term/scored-assignment.ts'
-import type { Declaration, DeclaredDownload, RunInputs } from '../term/declaration.ts'
-import { emptyDownload, type AssignmentUpdate, type LabUpdate } from '../term/update-term.ts'
+import type { DeclaredDownload, DeclaredLabs, GradingDeclaration, RunInputs } from '../term/declaration.ts'
 import { findChangedInputs, type Reading } from './changed-inputs.ts'
 import { requireStudents } from './find-students.ts'
 import { importGrades } from './import-grades.ts'
@@ -28,7 +27,7 @@ import { locateError, withLine, type FileReference } from './values.ts'
 import { asKey } from '../spell-option.ts'
 
 /** Declares a class from its class file, and reads every download and every file of grades that exists so far. */
-export function declareFromFile(file: ClassFile, run: RunInputs): Promise<Declaration> {
+export function declareFromFile(file: ClassFile, run: RunInputs): Promise<GradingDeclaration> {
   return new DeclarationReader(file, run).read()
 }
 
@@ -46,12 +45,12 @@ class DeclarationReader {
     this.#rosters = new ClassRosters(file, run.earlier)
   }
 
-  async read(): Promise<Declaration> {
+  async read(): Promise<GradingDeclaration> {
     const { path, zone, key: keyFile } = this.#file
     const key = keyFile && withLine(keyFile.source, () => readKey(keyFile.path))
     this.#holdHandovers()
     const followed = this.#followRenames()
-    const assignments: AssignmentUpdate[] = []
+    const assignments: (DeclaredLabs | ScoredAssignment)[] = []
     for (const entry of this.#file.assignments) {
       const scored = followed.assignments.find(({ name }) => name === entry.name)
       assignments.push(entry.kind === 'labs' ? await this.#readLabs(entry) : this.#readScored(entry, scored!))
@@ -64,12 +63,14 @@ class DeclarationReader {
         due: null,
         late: null,
         timeZone: zone,
+        hasTermGrade: true,
         classFile: resolve(path),
         ...(this.#file.rules && { rules: this.#file.rules }),
         inputs: listInputs(this.#file),
         ...(sheet && { sheet }),
       },
       key,
+      dateOrder: this.#file.order,
       assignments: assignments.map((each) => keepHeldInputs(each, this.#rosters.students)),
       downloads: this.#downloads,
       answers: this.#answers,
@@ -81,7 +82,7 @@ class DeclarationReader {
     let readings: readonly Reading[] | undefined
     this.#rosters.holdHandovers(this.#run.earlier, ({ id }, before) => {
       readings ??= this.#readInputs()
-      return readings.flatMap((reading) => findChangedInputs(reading, id, before, this.#file.path))
+      return readings.flatMap((reading) => findChangedInputs(reading, id, before, basename(this.#file.path)))
     })
   }
 
@@ -101,7 +102,7 @@ class DeclarationReader {
     })
   }
 
-  #describeLabs(entry: LabsEntry, students: readonly Student[]): Omit<LabUpdate, 'downloads'> {
+  #describeLabs(entry: LabsEntry, students: readonly Student[]): Omit<DeclaredLabs, 'settings' | 'downloads'> {
     const stored = labAssignments(this.#run.earlier).find(({ labs }) => labs.some((lab) => entry.labs.includes(lab)))
     return {
       ...describeEntry(entry, students, this.#rosters.remembered),
@@ -110,7 +111,7 @@ class DeclarationReader {
     }
   }
 
-  async #readLabs(entry: LabsEntry): Promise<LabUpdate> {
+  async #readLabs(entry: LabsEntry): Promise<DeclaredLabs> {
     const existing = entry.submissions.filter(({ path }) => existsSync(path))
     const rosters = this.#rosters.forDownloads(entry, existing)
     const roster = rosters.at(-1) ?? this.#rosters.forAssignment(entry)
@@ -126,20 +127,25 @@ class DeclarationReader {
         throw missingFileError(reference, 'Correct the path, or remove it to use the work that Peerlab has stored.')
       this.#noteMissing(entry, reference)
     }
-    if (downloads.length > 0) return { ...common, downloads }
+    if (downloads.length > 0)
+      return {
+        ...common,
+        settings: downloads.at(-1)!.settings,
+        downloads: downloads.map((each) => each.labSubmissions),
+      }
     if (!hasStoredWork && entry.submissions.length === 0)
       this.#remarks.push(`${entry.name}: It has no "submissions" yet.`)
     const stored = labAssignments(earlier).find(({ labs }) => labs.some((lab) => entry.labs.includes(lab)))
-    const sheet = roster.sheet ?? stored?.terms.sheet
-    const download = emptyDownload({
+    const sheet = roster.sheet ?? stored?.settings.sheet
+    const settings = {
       labs: hasStoredWork ? entry.labs : [],
       roster: roster.students,
       due: entry.due,
       late: entry.late,
       anyway: entry.anyway || this.#run.anyway,
       ...(sheet && { sheet }),
-    })
-    return { ...common, downloads: [download] }
+    }
+    return { ...common, settings, downloads: [] }
   }
 
   async #readDownload(entry: LabsEntry, { path, source }: FileReference, roster: Roster): Promise<ReadDownload> {
@@ -160,7 +166,7 @@ class DeclarationReader {
         // A shard doesn't know which submissions are its own until it has read every download.
         compare: compare && { ...compare, shard: parseShard(undefined) },
       })
-      this.#downloads.push({ assignment: entry.name, download, locate })
+      this.#downloads.push({ assignment: entry.name, download, label: `${entry.name}: `, locate })
       return download
     } catch (error) {
       throw error instanceof CliError ? locate(error) : error

@@ -7,9 +7,9 @@ import { findSheet } from '../term/scored-assignment.ts'
 
 /** Says which of the platform's columns will get the grades that aren't labs', or what's missing for a file to import. */
 export function describeUploads(term: StoredTerm): string[] {
-  const { classFile, sheet: termSheet, rules } = term.terms
-  if (classFile === undefined) return []
-  const usesWorksheets = labAssignments(term).some(({ terms }) => terms.sheet && isWorksheet(terms.sheet))
+  const { hasTermGrade, sheet: termSheet, rules } = term.settings
+  if (!hasTermGrade) return []
+  const usesWorksheets = labAssignments(term).some(({ settings }) => settings.sheet && isWorksheet(settings.sheet))
   const askForWorksheet = (label: string, place: string): string[] =>
     usesWorksheets ? [`${label}: To get a file to upload, download its grading worksheet, and ${place}.`] : []
   const scored = scoredAssignments(term).flatMap((assignment) => {

@@ -80,26 +80,26 @@ ${examples}`
  * @param paths the absolute paths of the results and of the class file's directory
  */
 export function draftFromResults(
-  { terms, assignments }: StoredTerm,
+  { settings, assignments }: StoredTerm,
   paths: { readonly results: string; readonly directory: string },
 ): Draft {
   const showPath = (path: string): string => toYaml(relative(paths.directory, path).replaceAll('\\', '/') || '.')
-  const { timeZone = 'UTC', asked, judgedBy, late, rules } = terms
-  const roster = { path: findFreePath(paths.directory), text: rosterCsv(listStudents(terms)) }
-  const keyPath = asked?.key === undefined ? '~/peerlab.key' : showPath(asked.key)
+  const { timeZone = 'UTC', savedOptions, gradedWith, late, rules } = settings
+  const roster = { path: findFreePath(paths.directory), text: rosterCsv(listStudents(settings)) }
+  const keyPath = savedOptions?.key ? showPath(savedOptions.key) : '~/peerlab.key'
   const lines = [
     header,
     `roster: ${showPath(roster.path)}`,
-    judgedBy.key === null
+    gradedWith.key === null
       ? '# key: ~/peerlab.key # Adding one regrades all the work with hidden tests.'
-      : `key: ${keyPath} # It must be key ${judgedBy.key}, or grades can change.`,
+      : `key: ${keyPath} # It must be key ${gradedWith.key}, or grades can change.`,
     `out: ${showPath(paths.results)}`,
     `timeZone: ${toYaml(timeZone)}`,
-    ...(asked?.dateOrder === undefined ? [] : [`dateOrder: ${asked.dateOrder}`]),
+    ...(savedOptions?.dateOrder === undefined ? [] : [`dateOrder: ${savedOptions.dateOrder}`]),
     ...(late === null ? [] : [`late: ${toYaml(formatLateRule(late))}`]),
     ...(rules === undefined ? [] : ruleLines(rules, assignments)),
     '# The revisions of the labs that this class was given.',
-    `revisions: ${toYaml(revisionsOf(terms))}`,
+    `revisions: ${toYaml(revisionsOf(settings))}`,
     '',
     '# The results already have the work for these assignments, so list only new downloads under "submissions".',
     'assignments:',
@@ -113,7 +113,7 @@ export function draftFromResults(
 function ruleLines({ freeDays, dropLowest, letters }: TermRules, assignments: readonly Assignment[]): string[] {
   const labNames = labAssignments({ assignments }).map(({ name }) => name)
   const sets = dropLowest.map((rule) => (isDeepStrictEqual(rule.of, labNames) ? rule.count : rule))
-  const hasPenalty = labAssignments({ assignments }).some(({ terms }) => terms.late !== null)
+  const hasPenalty = labAssignments({ assignments }).some(({ settings }) => settings.late !== null)
   return [
     ...(freeDays > 0 && hasPenalty ? [`late: ${toYaml({ freeDays })}`] : []),
     ...(sets.length === 0 ? [] : [`dropLowest: ${toYaml(sets)}`]),
@@ -134,24 +134,24 @@ function assignmentLines(assignment: Assignment, zone: string): string[] {
   return [`  ${toYaml(key)}:`, ...Object.entries(fields).map(([field, value]) => `    ${field}: ${toYaml(value)}`)]
 }
 
-function labFields({ labs, terms }: LabAssignment, zone: string): object {
-  const students = terms.roster ?? []
+function labFields({ labs, settings }: LabAssignment, zone: string): object {
+  const students = settings.roster ?? []
   // A roster's own due dates can come before the class's, but the file only has extensions, so we start at the earliest.
-  const deadlines = [{}, ...students].flatMap((student) => studentDeadline(student, terms.due, zone) ?? [])
+  const deadlines = [{}, ...students].flatMap((student) => studentDeadline(student, settings.due, zone) ?? [])
   const due = deadlines.length === 0 ? null : Math.min(...deadlines)
   const extensions = students
-    .filter((student) => studentDeadline(student, terms.due ?? due, zone) !== due)
-    .map((student) => [student.id, formatDeadline(studentDeadline(student, terms.due ?? due, zone)!, zone)])
+    .filter((student) => studentDeadline(student, settings.due ?? due, zone) !== due)
+    .map((student) => [student.id, formatDeadline(studentDeadline(student, settings.due ?? due, zone)!, zone)])
   const groups = [...Map.groupBy(students, ({ group }) => group)]
     .filter(([group]) => group !== '')
     .map(([group, members]) => [group, members.map(({ id }) => id)])
   return {
-    labs: terms.labs.length > 0 ? terms.labs : labs,
+    labs: settings.labs.length > 0 ? settings.labs : labs,
     ...(due !== null && { due: formatDeadline(due, zone) }),
-    late: terms.late === null || due === null ? 'none' : formatLateRule(terms.late),
+    late: settings.late === null || due === null ? 'none' : formatLateRule(settings.late),
     ...(extensions.length > 0 && { extensions: Object.fromEntries(extensions) as object }),
     groups: Object.fromEntries(groups) as object,
-    ...(terms.anyway === true && { anyway: true }),
+    ...(settings.anyway === true && { anyway: true }),
   }
 }
 

@@ -2,7 +2,7 @@ import { UsageError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { quote } from '../../shared/yaml-file.ts'
-import { formerlyKnownAs, isKnownAs } from '../roster/identity.ts'
+import { formerlyKnownAs, identityKey, isKnownAs } from '../roster/identity.ts'
 import { foldCase } from '../roster/name-keys.ts'
 import { displayName, type Student } from '../roster/student.ts'
 
@@ -32,6 +32,8 @@ export function requireStudents(name: string, students: readonly Student[], reme
   if (found.length > 0) return found
   const departed = remembered.find((student) => isKnownAs(student, name)) ?? formerlyKnownAs(name, remembered)[0]
   if (departed !== undefined) {
+    const unclear = students.filter(({ mightBe }) => mightBe?.map(identityKey).includes(identityKey(departed)))
+    if (unclear.length > 0) return unclear
     throw new UsageError(
       `${quote(displayName(departed))} is no longer on the roster.`,
       `If they were renamed, enter ${quote(departed.id)} in a "formerly" column in their new row. If they have left the class, remove this entry.`,

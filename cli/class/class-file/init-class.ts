@@ -4,7 +4,7 @@ import { classHistoryFile } from '../../labs/workspace/update-workspace.ts'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
-import { readStoredClass } from '../history/stored-class.ts'
+import { readStoredClass } from '../history/state.ts'
 import { blankDraft, draftFromResults, type Draft } from './draft-class-file.ts'
 import { defaultClassFile, isClassFilePath } from './find-class-file.ts'
 
@@ -44,7 +44,7 @@ function describeResults(results: string, directory: string): Draft {
       'Pass the --out directory that you used with "npx peerlab class grade".',
     )
   }
-  const { shard, classFile } = stored.terms
+  const { shard, classFile } = stored.settings
   if (shard !== '1/1')
     throw new UsageError(
       `${results} has only shard ${shard}.`,

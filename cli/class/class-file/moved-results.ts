@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { CliError, inputRequiredError } from '../../shared/failure.ts'
-import { readStoredClass } from '../history/stored-class.ts'
+import { readStoredClass } from '../history/state.ts'
 import type { ClassFile } from './read-class-file.ts'
 
 /**
@@ -38,8 +38,8 @@ function listEntries(directory: string): string[] {
 /** Returns undefined unless the directory has the unsharded results of a class file. */
 function readClassFilePath(directory: string): string | undefined {
   try {
-    const terms = readStoredClass(directory)?.terms
-    return terms?.shard === '1/1' ? terms.classFile : undefined
+    const settings = readStoredClass(directory)?.settings
+    return settings?.shard === '1/1' ? settings.classFile : undefined
   } catch (error) {
     // Another directory's damaged database shouldn't stop this class.
     if (error instanceof CliError) return undefined

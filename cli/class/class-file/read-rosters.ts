@@ -31,7 +31,7 @@ export class ClassRosters {
     this.#file = file
     this.#otherColumns = findOtherColumns(earlier)
     const former = earlier?.history.formerStudents.map(({ student }) => student).reverse() ?? []
-    this.remembered = [...(earlier?.terms.roster ?? []), ...former]
+    this.remembered = [...(earlier?.settings.roster ?? []), ...former]
     const roster = this.#read(file.roster, { columns: file.columns })
     const identified = identifyStudents(earlier, roster.students, {
       hasOtherLists: file.assignments.some(listsStudents),
@@ -179,7 +179,9 @@ function withGroups(students: readonly Student[], groups: Entries, remembered: r
       const name = member.text()
       for (const student of withLine(member, () => requireStudents(name, students, remembered))) {
         const isUnclear = student.mightBe !== undefined
-        if (assigned.has(student) && !(isUnclear && assigned.get(student) === group))
+        // After a rename, two names can lead to one student until the instructor has updated the list.
+        const isRenamed = isUnclear || student.earlierRows !== undefined
+        if (assigned.has(student) && !(isRenamed && assigned.get(student) === group))
           throw member.error(
             `${quote(displayName(student))} is already in group ${assigned.get(student)}.`,
             isUnclear

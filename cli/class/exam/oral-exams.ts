@@ -1,10 +1,10 @@
 /** The exam of a class that's graded with flags. It declares no labs, so it follows each student's latest work. */
 import { findOwnership } from '../grades/ownership.ts'
 import type { ClassState } from '../history/state.ts'
-import { storedClassIn, storedGrades } from '../history/stored-class.ts'
 import { listStudents, type Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import { activeAssignments } from '../term/assignment.ts'
+import { gradeLabs } from '../term/lab-grades.ts'
 import { printableSheets, renderExamPages } from './exam-files.ts'
 import { oralExamName, oralExamPaths } from './exam-paths.ts'
 import { FrozenSheets } from './frozen-sheets.ts'
@@ -24,21 +24,21 @@ export function renderOralExams(out: string, students: readonly Student[]): Map<
 
 /** A shard examines the students whose work it holds, and the first shard also takes those who submitted nothing. */
 export function oralCandidates(state: ClassState): Candidate[] {
-  const stored = storedClassIn(state)!
-  const { terms, labSubmissions } = stored
+  const stored = state.read()!
+  const { settings, labSubmissions } = stored
   const submitters = new Set(
     activeAssignments(stored).flatMap((each) => [
-      ...findOwnership(each.terms, each.terms.submissions, listStudents(each.terms)).owned.keys(),
+      ...findOwnership(each.settings, each.settings.submissions, listStudents(each.settings)).owned.keys(),
     ]),
   )
-  return storedGrades(state, stored).all.flatMap(({ student, submission, sources, parts }) => {
-    const isInShard = submitters.has(student.id) ? submission !== null : terms.shard.startsWith('1/')
-    if (!isInShard && terms.shard !== '1/1') return []
+  return gradeLabs(stored, (digest) => state.result(digest)).all.flatMap(({ student, submission, sources, parts }) => {
+    const isInShard = submitters.has(student.id) ? submission !== null : settings.shard.startsWith('1/')
+    if (!isInShard && settings.shard !== '1/1') return []
     const work = labSubmissions.filter(
       (each) =>
         each.missing === undefined && parts.some(({ lab }, i) => lab === each.lab && sources[i] === each.submission),
     )
-    const labs = work.length > 0 ? work.map(({ lab }) => lab) : terms.labs
+    const labs = work.length > 0 ? work.map(({ lab }) => lab) : settings.labs
     return { student, labs: labs.toSorted().slice(-labsPerSheet), work }
   })
 }

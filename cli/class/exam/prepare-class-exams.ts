@@ -2,7 +2,6 @@ import { join } from 'node:path'
 import { exitCodeOf, type StopSignals } from '../../shared/batch/stop-signals.ts'
 import type { Context } from '../../shared/context.ts'
 import type { ClassState } from '../history/state.ts'
-import { storedClassIn } from '../history/stored-class.ts'
 import { OwnedFiles } from '../outputs/owned-files.ts'
 import type { GradingPlan } from '../plan-grading.ts'
 import { renderSummaryAndExams } from '../outputs/render-pages.ts'
@@ -45,22 +44,20 @@ export async function prepareClassExams(
 
 /** Adds the exam pages to the results directory and links them from the summary page. No other output changes. */
 function writeExams(context: Context, state: ClassState, out: string, final: FinalGrades): void {
-  const stored = storedClassIn(state)!
+  const stored = state.read()!
   const files = renderSummaryAndExams(out, stored, final)
   if (!files.has(oralExamPaths.sheets)) return
   const directory = new OwnedFiles(out, stored.history.fileHashes)
   for (const [path, content] of files) directory.write(path, content)
-  state.recordOutputs([...new Set([...state.written, ...files.keys()])], {
-    ...stored.history,
-    fileHashes: directory.hashes,
-  })
+  const written = [...new Set([...stored.history.written, ...files.keys()])]
+  state.storeHistory({ ...stored.history, written, fileHashes: directory.hashes })
   for (const line of directory.notes) context.out.line(line)
   printExamPaths(context, state, out)
 }
 
 /** Prints nothing if the results directory has no exams. */
 export function printExamPaths(context: Context, state: ClassState, out: string): void {
-  if (!state.written.includes(oralExamPaths.sheets)) return
+  if (!state.read()?.history.written.includes(oralExamPaths.sheets)) return
   context.out.line(
     `To print the oral exams, open ${join(out, oralExamPaths.sheets)}. The answers are in ${oralExamPaths.keys}.`,
   )

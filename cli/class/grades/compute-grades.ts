@@ -1,3 +1,4 @@
+import { isOurEntry, type ExportRecord } from '../history/platform-grades.ts'
 import { platformEntries } from '../roster/lab-columns.ts'
 import { studentWithId, type Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
@@ -25,6 +26,8 @@ export interface GradeInputs extends AssignmentInputs {
   readonly labSubmissions: readonly LabSubmission[]
   /** The names of the submissions in all assignments. Without a roster, these are the students. */
   readonly submitters?: readonly string[]
+  /** What we've written to the platform, by student ID. */
+  readonly exports?: ReadonlyMap<string, ExportRecord>
 }
 
 /** Assigns each submission to its students and computes every student's grade for one assignment. */
@@ -77,18 +80,18 @@ interface StudentResult {
 
 /** Works out once what all of the assignment's students share. */
 function createGrader(inputs: GradeInputs): Grader {
-  const { terms, submitters = [], report } = inputs
+  const { settings, submitters = [], report } = inputs
   const current = inputs.labSubmissions.filter(({ supersededBy }) => supersededBy === undefined)
   const currentWork = Map.groupBy(current, ({ submission }) => submission)
   const earlierWork = Map.groupBy(inputs.labSubmissions, ({ supersededBy }) => supersededBy)
   const names = [...currentWork.keys()].sort()
-  const students = terms.roster ?? inferStudents(names, submitters)
-  const ownership = findOwnership(terms, names, students)
+  const students = settings.roster ?? inferStudents(names, submitters)
+  const ownership = findOwnership(settings, names, students)
   const { unmatched } = ownership
   const labTime = labTimes(inputs.labSubmissions, ownership)
   const order = uploadOrder(current, ownership)
   const byAge = newestFirst(current, ownership)
-  const entries = terms.sheet && platformEntries(terms.sheet, terms.labs)
+  const entries = settings.sheet && platformEntries(settings.sheet, settings.labs)
 
   const grade = (student: Student, lateDays: LateDayUse): StudentResult => {
     const uploads = ownership.owned.get(student.id)?.toSorted(byAge) ?? []
@@ -98,18 +101,18 @@ function createGrader(inputs: GradeInputs): Grader {
       .sort((a, b) => (labTime(b).at ?? 0) - (labTime(a).at ?? 0))
     const candidates = [...labSubmissions, ...earlier]
     const measure = (version: LabSubmission): LabLateness =>
-      measureLateness(student, labTime(version), terms, lateDays.days)
+      measureLateness(student, labTime(version), settings, lateDays.days)
     const assess = (version: LabSubmission): VersionScore => {
       const { late, penalty } = measure(version)
       const result = report(version.submission, version.lab)
       return { score: result && applyPenalty(result.score, penalty), lateMs: late }
     }
-    const work = terms.labs.map((lab) => {
-      const newest = countedWork(lab, labSubmissions, terms)
+    const work = settings.labs.map((lab) => {
+      const newest = countedWork(lab, labSubmissions, settings)
       const owners = ownership.owners.get(newest.labSubmission?.submission ?? '') ?? []
       return bestWork(newest, { candidates, owners, assess })
     })
-    const entered = entries?.get(student.id) ?? []
+    const entered = entries?.get(student.id)?.filter((each) => !isOurEntry(each, inputs.exports?.get(student.id))) ?? []
     const result = gradeStudent(inputs, { student, work, labSubmissions, labTime, order, unmatched, entered, lateDays })
     return {
       grade: result,

@@ -1,7 +1,7 @@
 import type { Student } from '../roster/student.ts'
 import { contentHash, isGradable, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { isChosenBy } from '../submissions/match-students.ts'
-import type { ClassTerms } from './class-terms.ts'
+import type { ClassSettings } from './class-settings.ts'
 
 /** The lab submission that a student's grade for one lab is based on. */
 export interface CountedWork {
@@ -24,7 +24,7 @@ export interface CountedWork {
 export function countedWork(
   lab: string,
   labSubmissions: readonly LabSubmission[],
-  { anyway }: Pick<ClassTerms, 'anyway'> = {},
+  { anyway }: Pick<ClassSettings, 'anyway'> = {},
 ): CountedWork {
   const forLab = labSubmissions.filter((labSubmission) => labSubmission.lab === lab)
   const found = forLab.filter(({ missing }) => missing === undefined || missing === 'unclear')

@@ -3,7 +3,7 @@ import type { LabReport } from '../../grading/report.ts'
 import type { PlatformEntry } from '../roster/lab-columns.ts'
 import type { Student } from '../roster/student.ts'
 import { uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
-import type { ClassTerms } from './class-terms.ts'
+import type { ClassSettings } from './class-settings.ts'
 import { newestChallengeAttempt, type CountedWork } from './counted-work.ts'
 import { fixedGrades, noGrade, type LabOutcome } from './fixed-grades.ts'
 import { measureLateness, type LateDayUse } from './lateness.ts'
@@ -11,15 +11,17 @@ import type { UnmatchedSubmission } from './ownership.ts'
 import { pendingGrade } from './pending-grades.ts'
 import { applyPenalty, meanPenalty, totalPoints } from './points.ts'
 import { gradeRemarks } from './remarks.ts'
-import type { LabGrade, ManualGrade, StudentGrade } from './student-grade.ts'
+import { onScale, type LabGrade, type ManualGrade, type StudentGrade } from './student-grade.ts'
 import { unknownTime, type UploadOrder } from './upload-times.ts'
 
 /** The inputs that are the same for every student. */
 export interface AssignmentInputs {
-  readonly terms: Omit<ClassTerms, 'shard' | 'judgedBy'>
+  readonly settings: Omit<ClassSettings, 'shard' | 'gradedWith'>
   readonly manualGrades?: readonly ManualGrade[]
   /** The IDs of the students who don't have to submit anything. */
   readonly excused?: readonly string[] | undefined
+  /** The IDs of the students who get no grade until a question about the roster is answered. */
+  readonly unidentified?: readonly string[]
   readonly report: (submission: string, lab: string) => LabReport | undefined
   /** Returns a lab's maximum points, which we need for students who have no report. */
   readonly findMaxPoints: (lab: string) => number
@@ -42,19 +44,21 @@ interface StudentInputs {
 
 /** Turns the work that counts into one student's grade for one assignment. */
 export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs): StudentGrade {
-  const { terms, report, findMaxPoints, manualGrades = [], excused = [] } = assignment
+  const { settings, report, findMaxPoints, manualGrades = [], excused = [], unidentified = [] } = assignment
   const { student, work, labSubmissions, labTime, entered, lateDays } = inputs
   const submission = countedSubmission(work, labSubmissions)
   const labs = work.map((each) => findReport(each, labSubmissions, report))
   const times = work.map(({ labSubmission, isWork }) => (isWork ? labTime(labSubmission!) : unknownTime))
-  const lateness = times.map((time) => measureLateness(student, time, terms, lateDays.days))
+  const lateness = times.map((time) => measureLateness(student, time, settings, lateDays.days))
   const latest = times.reduce((a, b) => ((b.at ?? 0) > (a.at ?? 0) ? b : a), unknownTime)
 
-  const fixed = fixedGrades({ student, work, manualGrades, entered })
-  const settled = terms.labs.filter((lab) => fixed.get(lab)?.byHand !== undefined)
+  const scaled = manualGrades.map((grade) => onScale(grade, findMaxPoints(grade.lab)))
+  const fixed = fixedGrades({ student, work, manualGrades: scaled, entered })
+  const settled = settings.labs.filter((lab) => fixed.get(lab)?.byHand !== undefined)
   const isExcused = excused.includes(student.id) && settled.length === 0 && !work.some(({ isWork }) => isWork)
-  const isDecided = isExcused || terms.labs.every((lab) => fixed.has(lab))
-  const pending = isDecided ? undefined : pendingGrade(work, { ...inputs, terms, settled })
+  const isDecided = isExcused || settings.labs.every((lab) => fixed.has(lab))
+  const isUnidentified = unidentified.includes(student.id)
+  const pending = isDecided ? undefined : pendingGrade(work, { ...inputs, settings, settled, isUnidentified })
 
   const spent = lateDays.days === 0 ? {} : { lateDays: lateDays.days }
   const parts = work.map((each, i): LabGrade => {
@@ -62,7 +66,7 @@ export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs
     return { lab: each.lab, max: findMaxPoints(each.lab), ...(fixed.get(each.lab) ?? automatic), ...spent }
   })
   const penalties = parts.map(({ points }, i) => ({ points, penalty: lateness[i]!.penalty }))
-  const details = { terms, labSubmissions, submission, work, labs, parts, lateness, lateDays, pending }
+  const details = { settings, labSubmissions, submission, work, labs, parts, lateness, lateDays, pending }
   return {
     student,
     submission,

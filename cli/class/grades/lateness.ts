@@ -1,4 +1,4 @@
-import type { ClassTerms } from './class-terms.ts'
+import type { ClassSettings } from './class-settings.ts'
 import { formatCount, formatNumber } from '../../shared/format.ts'
 import { addDays } from '../roster/time-zones.ts'
 import { dayMs } from '../roster/timestamps.ts'
@@ -31,9 +31,9 @@ export interface LateDayUse {
   readonly remark?: string
 }
 
-export type DeadlineTerms = Pick<ClassTerms, 'due' | 'late' | 'timeZone'>
+export type DeadlineSettings = Pick<ClassSettings, 'due' | 'late' | 'timeZone'>
 
-export function latePolicyFor(student: Student, { due, late, timeZone }: DeadlineTerms): LatePolicy {
+export function latePolicyFor(student: Student, { due, late, timeZone }: DeadlineSettings): LatePolicy {
   const deadline = studentDeadline(student, due, timeZone)
   return { deadline, isExtended: deadline !== due, rule: late }
 }
@@ -46,17 +46,17 @@ export function latePolicyFor(student: Student, { due, late, timeZone }: Deadlin
 export function measureLateness(
   student: Student,
   time: SubmissionTime,
-  terms: DeadlineTerms,
+  settings: DeadlineSettings,
   lateDays = 0,
 ): LabLateness {
-  const policy = latePolicyFor(student, terms)
-  const deadline = policy.deadline === null ? null : addDays(policy.deadline, lateDays, terms.timeZone)
-  const late = time.at === null || deadline === null ? 0 : countLateMs(deadline, time.at, terms)
+  const policy = latePolicyFor(student, settings)
+  const deadline = policy.deadline === null ? null : addDays(policy.deadline, lateDays, settings.timeZone)
+  const late = time.at === null || deadline === null ? 0 : countLateMs(deadline, time.at, settings)
   return { ...policy, deadline, time, late, penalty: latePenalty(late, policy.rule ?? undefined) }
 }
 
 /** With a daily rate, the extra hour of the day on which the clocks go back doesn't start another late day. */
-function countLateMs(deadline: number, submittedAt: number, { late, timeZone }: DeadlineTerms): number {
+function countLateMs(deadline: number, submittedAt: number, { late, timeZone }: DeadlineSettings): number {
   const elapsed = Math.max(0, submittedAt - deadline)
   const days = Math.floor(elapsed / dayMs)
   const isSameDay = late?.unit === dayMs && submittedAt <= addDays(deadline, days, timeZone)

@@ -1,6 +1,9 @@
-import type { ClassTerms } from './class-terms.ts'
+import type { ClassSettings } from './class-settings.ts'
 import type { Student } from '../roster/student.ts'
-import { matchStudents } from '../submissions/match-students.ts'
+import { ownerFinder } from '../history/follow-students.ts'
+import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { matchNames } from '../submissions/match-students.ts'
+import type { SubmissionIndex } from '../term/assignment.ts'
 
 /** A submission that we couldn't match to a student with certainty. */
 export interface UnmatchedSubmission {
@@ -21,11 +24,11 @@ export interface Ownership {
 
 /** Uses the matches that were stored when the submissions were read, or matches by name if there are none. */
 export function findOwnership(
-  { owners: found, unsure }: Pick<ClassTerms, 'owners' | 'unsure'>,
+  { owners: found, unsure }: Pick<ClassSettings, 'owners' | 'unsure'>,
   names: readonly string[],
   students: readonly Student[],
 ): Ownership {
-  const matches = found === undefined ? matchStudents(names.map(asClaim), students) : undefined
+  const matches = found === undefined ? matchNames(names, students) : undefined
   const ids = matches?.owners ?? new Map(found)
   const byId = new Map(students.map((student) => [student.id, student]))
   const studentsWithIds = (all: readonly string[]): Student[] => all.flatMap((id) => byId.get(id) ?? [])
@@ -49,6 +52,22 @@ export function findOwnership(
   }
 }
 
-function asClaim(name: string) {
-  return { name, owners: [{ identifiers: [[name]] }] }
+/** Lists the submissions that have one of the labs, except those whose owners have all left the roster. */
+export function indexSubmissions(
+  work: readonly LabSubmission[],
+  { labs, roster }: Pick<ClassSettings, 'labs' | 'roster'>,
+): SubmissionIndex {
+  const findOwners = ownerFinder(roster ?? [])
+  const byName = new Map(work.filter(({ lab }) => labs.includes(lab)).map((each) => [uploadName(each), each]))
+  const uploads = [...byName]
+    .map(([name, each]) => ({ ...each, name, ids: findOwners(each).map(({ id }) => id) }))
+    .filter(({ owners = [], ids }) => roster === null || owners.length === 0 || ids.length > 0)
+  return {
+    submissions: uploads.map(({ name }) => name),
+    returns: uploads.flatMap(({ name, returnTo }) => (returnTo === undefined ? [] : [[name, returnTo]])),
+    ...(roster !== null && {
+      owners: uploads.filter(({ ids }) => ids.length > 0).map(({ name, ids }) => [name, ids]),
+      unsure: uploads.filter(({ ids }) => ids.length === 0).map(({ name, candidates = [] }) => [name, candidates]),
+    }),
+  }
 }

@@ -1,10 +1,10 @@
 import { safeLine } from '../../../shared/safe-text.ts'
-import type { ClassTerms } from './class-terms.ts'
+import type { ClassSettings } from './class-settings.ts'
 import type { Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { CountedWork } from './counted-work.ts'
 import type { UploadOrder } from './upload-times.ts'
-import { latePolicyFor, type DeadlineTerms } from './lateness.ts'
+import { latePolicyFor, type DeadlineSettings } from './lateness.ts'
 import type { UnmatchedSubmission } from './ownership.ts'
 import { uploadOrderQuestion, statusQuestion } from './unclear-uploads.ts'
 import { formatNames } from '../../shared/format-names.ts'
@@ -24,12 +24,13 @@ export interface PendingGrade {
 }
 
 interface StudentInputs {
-  readonly terms: DeadlineTerms & Pick<ClassTerms, 'roster' | 'asOf' | 'anyway'>
+  readonly settings: DeadlineSettings & Pick<ClassSettings, 'asOf' | 'anyway'>
   readonly student: Student
   /** The work from every submission that might count, newest first. */
   readonly labSubmissions: readonly LabSubmission[]
   /** The labs that have a manual grade, which answers any question about them. */
   readonly settled: readonly string[]
+  readonly isUnidentified: boolean
   readonly order: UploadOrder
   readonly unmatched: readonly UnmatchedSubmission[]
 }
@@ -38,12 +39,12 @@ interface StudentInputs {
  * Returns why a grade is pending, or undefined if the work can be graded or the student definitely submitted nothing.
  */
 export function pendingGrade(work: readonly CountedWork[], inputs: StudentInputs): PendingGrade | undefined {
-  if (isUnidentified(inputs)) return { isUnidentified: true }
+  if (inputs.isUnidentified) return { isUnidentified: true }
   const until = pendingDeadline(work, inputs)
   if (until !== undefined) return { until }
   const due = work.filter(({ lab }) => !inputs.settled.includes(lab))
   const question =
-    inputs.terms.anyway === true || due.length === 0
+    inputs.settings.anyway === true || due.length === 0
       ? undefined
       : (workQuestion(work, inputs) ??
         missingLabQuestion(due) ??
@@ -55,15 +56,18 @@ export function pendingGrade(work: readonly CountedWork[], inputs: StudentInputs
   return unclearLabs.length === 0 ? { question } : { question, unclearLabs }
 }
 
-function isUnidentified({ student, terms }: StudentInputs): boolean {
-  const team = student.group === '' ? [student] : terms.roster!.filter(({ group }) => group === student.group)
-  return team.some(({ mightBe }) => mightBe !== undefined)
+/** Returns the IDs of the students whose identity is in question, and of their teammates. */
+export function listUnidentified(roster: readonly Student[] | null): string[] {
+  const unclear = roster?.filter(({ mightBe }) => mightBe !== undefined) ?? []
+  const isAffected = (student: Student): boolean =>
+    unclear.some((each) => each === student || (each.group !== '' && each.group === student.group))
+  return roster?.filter(isAffected).map(({ id }) => id) ?? []
 }
 
 /** During an extension, even submitted work gets no grade, because the report would tell the student what to fix. */
-function pendingDeadline(work: readonly CountedWork[], { student, terms }: StudentInputs): number | undefined {
-  const { deadline, isExtended } = latePolicyFor(student, terms)
-  if (terms.asOf === undefined || deadline === null || deadline <= terms.asOf) return undefined
+function pendingDeadline(work: readonly CountedWork[], { student, settings }: StudentInputs): number | undefined {
+  const { deadline, isExtended } = latePolicyFor(student, settings)
+  if (settings.asOf === undefined || deadline === null || deadline <= settings.asOf) return undefined
   return isExtended || !hasWork(work) ? deadline : undefined
 }
 

@@ -5,6 +5,11 @@ export function roundToHundredths(points: number): number {
   return Math.round(Number((points * 100).toPrecision(12))) / 100
 }
 
+/** Whether two scores look the same in a gradebook. */
+export function isSameScore(a: number | null, b: number | null): boolean {
+  return a === null || b === null ? a === b : roundToHundredths(a) === roundToHundredths(b)
+}
+
 /** @param penalty the fraction to deduct, from 0 to 1 */
 export function applyPenalty(points: number, penalty: number): number {
   return roundToHundredths(points * (1 - penalty))

@@ -1,9 +1,9 @@
 import { formatCount, formatNumber } from '../../shared/format.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { describeFailure, type LabReport } from '../../grading/report.ts'
-import type { ClassTerms } from './class-terms.ts'
+import type { ClassSettings } from './class-settings.ts'
 import { formatNames } from '../../shared/format-names.ts'
-import { contentHash, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { codeKey, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { describeTime } from '../term/format-time.ts'
 import type { CountedWork } from './counted-work.ts'
 import { describeLatePenalty, type LabLateness, type LateDayUse } from './lateness.ts'
@@ -12,7 +12,7 @@ import { unidentifiedRemark, type PendingGrade } from './pending-grades.ts'
 
 /** The details of one student's grade. `work`, `labs`, `parts`, and `lateness` are in the order of the class's labs. */
 export interface GradeDetails {
-  readonly terms: Pick<ClassTerms, 'labs' | 'timeZone'>
+  readonly settings: Pick<ClassSettings, 'labs' | 'timeZone'>
   readonly labSubmissions: readonly LabSubmission[]
   readonly submission: string | null
   readonly work: readonly CountedWork[]
@@ -25,7 +25,7 @@ export interface GradeDetails {
 
 /** Explains anything unexpected about a grade to the student and the instructor. Remarks have no final period. */
 export function gradeRemarks(details: GradeDetails): string[] {
-  const { terms, submission, work, labs, parts, pending } = details
+  const { settings, submission, work, labs, parts, pending } = details
   return [
     ...statusRemarks(details),
     ...parts.flatMap(({ lab, byHand }) =>
@@ -44,18 +44,18 @@ export function gradeRemarks(details: GradeDetails): string[] {
       return lab !== null && wasGraded ? explainZero(lab) : []
     }),
     ...uncountedRemarks(details),
-    ...terms.labs.flatMap((lab, i) => (work[i]!.isWork && labs[i] === null ? [`${lab}: not graded yet`] : [])),
+    ...settings.labs.flatMap((lab, i) => (work[i]!.isWork && labs[i] === null ? [`${lab}: not graded yet`] : [])),
   ]
 }
 
-function statusRemarks({ terms, labSubmissions, parts, pending }: GradeDetails): string[] {
+function statusRemarks({ settings, labSubmissions, parts, pending }: GradeDetails): string[] {
   const entries = new Set(parts.flatMap(({ entered }) => entered ?? []))
   const remarks = [...entries].map(
     (entry) => `nothing submitted, so Peerlab kept the platform's entry "${safeLine(entry, 60)}"`,
   )
   const { isUnidentified, until, question } = pending ?? {}
   if (isUnidentified) remarks.push(unidentifiedRemark)
-  if (until !== undefined) remarks.push(`no grade yet: the deadline is ${describeTime(until, terms.timeZone)}`)
+  if (until !== undefined) remarks.push(`no grade yet: the deadline is ${describeTime(until, settings.timeZone)}`)
   if (question !== undefined) remarks.push(`no grade yet: ${question}`)
   if (remarks.length === 0 && labSubmissions.length === 0) remarks.push('nothing submitted')
   return remarks
@@ -63,12 +63,11 @@ function statusRemarks({ terms, labSubmissions, parts, pending }: GradeDetails):
 
 /** Names the submissions that don't count for any lab, unless they only repeat code that does. */
 function uncountedRemarks({ labSubmissions, work }: GradeDetails): string[] {
-  const identifyCode = (each: LabSubmission): string => `${each.lab} ${contentHash(each)}`
   const counted = work.flatMap(({ labSubmission }) => labSubmission ?? [])
   const countedNames = new Set(counted.map(uploadName))
-  const countedCode = new Set(counted.map(identifyCode))
+  const countedCode = new Set(counted.map(codeKey))
   const names = labSubmissions
-    .filter((each) => !countedNames.has(each.submission) && !countedCode.has(identifyCode(each)))
+    .filter((each) => !countedNames.has(each.submission) && !countedCode.has(codeKey(each)))
     .map(({ submission }) => submission)
   return names.length === 0 ? [] : [`other submissions that don't count: ${formatNames([...new Set(names)])}`]
 }
@@ -95,15 +94,15 @@ function submissionRemarks(
   ].map((text) => `${lab}: ${text}`)
 }
 
-function lateDayRemarks({ terms, lateness, lateDays: { days, remark } }: GradeDetails): string[] {
+function lateDayRemarks({ settings, lateness, lateDays: { days, remark } }: GradeDetails): string[] {
   const explanation = remark === undefined ? [] : [remark]
   if (days === 0) return explanation
-  const deadline = describeTime(lateness[0]!.deadline!, terms.timeZone)
+  const deadline = describeTime(lateness[0]!.deadline!, settings.timeZone)
   return [`${formatCount(days, 'late days')} moved the deadline to ${deadline}`, ...explanation]
 }
 
 /** Labs with identical lateness share one remark, which names the labs unless it applies to all graded work. */
-function lateRemarks({ terms, parts, lateness }: GradeDetails): string[] {
+function lateRemarks({ settings, parts, lateness }: GradeDetails): string[] {
   const graded = parts.flatMap((part, i) =>
     part.byHand === undefined && part.points ? [{ part, labLateness: lateness[i]! }] : [],
   )
@@ -112,7 +111,7 @@ function lateRemarks({ terms, parts, lateness }: GradeDetails): string[] {
     const { labLateness } = group[0]!
     const points = group.reduce((sum, { part }) => sum + part.points!, 0)
     const labs = groups.length === 1 ? '' : `${group.map(({ part }) => part.lab).join(', ')}: `
-    return labLateness.penalty === 0 ? [] : `${labs}${describeLatePenalty(labLateness, points, terms.timeZone)}`
+    return labLateness.penalty === 0 ? [] : `${labs}${describeLatePenalty(labLateness, points, settings.timeZone)}`
   })
 }
 

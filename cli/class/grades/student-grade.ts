@@ -12,9 +12,21 @@ export interface ManualGrade {
   readonly lab: string
   /** Late penalties don't apply to these points. */
   readonly points: number
+  /** The maximum when the grade was given. Earlier releases didn't store it. Default: the current one. */
+  readonly outOf?: number | undefined
   readonly why: string
   /** When the grade was set, as ISO 8601 in UTC. */
   readonly at: string
+}
+
+/** Converts a manual grade to another maximum, so that it keeps its percentage. */
+export function onScale({ outOf, ...grade }: ManualGrade, max: number): ManualGrade {
+  return outOf ? { ...grade, points: Number(((grade.points * max) / outOf).toPrecision(12)) } : grade
+}
+
+/** An earlier release kept a manual grade's points when its assignment's maximum fell below them. */
+export function hasLostScale({ points, outOf = Infinity }: ManualGrade): boolean {
+  return points > outOf
 }
 
 /** A student's grade for one lab. It's part of the JSON report, so the field names must not change. */

@@ -3,9 +3,11 @@ import { readManifests } from '../../grading/lab/manifest.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { findFreeName, FrozenSheets, listExamDirectories } from '../exam/frozen-sheets.ts'
+import { isSameScore } from '../grades/points.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
 import { studentFileName } from '../outputs/file-names.ts'
 import { formerRows } from '../roster/identity.ts'
+import { formerGradeName } from '../roster/named-columns.ts'
 import type { Student } from '../roster/student.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { RemovedAssignment, Score, ScoredAssignment } from '../term/scored-assignment.ts'
@@ -31,6 +33,14 @@ export interface FollowedAssignments {
 
 interface Known extends KnownAssignment, RemovedAssignment {}
 
+/** What an assignment's records are stored under from now on, and its old and new maximums. */
+interface Successor {
+  readonly key: string
+  readonly from: number
+  /** Absent if the assignment has been removed. */
+  readonly to?: number
+}
+
 /** Throws if an assignment's `formerly` names nothing that the stored class has. */
 export function followAssignments(
   earlier: StoredTerm | undefined,
@@ -40,7 +50,7 @@ export function followAssignments(
   const known = listKnownAssignments(earlier, out)
   const { pairs, unclear } = matchAssignments(declared, known, (assignment, stored) => {
     const scores = readScores(assignment, stored)
-    return scores && hasMostScores(scores, stored.scores!, students)
+    return scores && hasMostScores({ ...assignment, scores }, stored, students)
   })
   const lost = declared.find((each) => hasNewFormerName(each, declared, known) && !pairs.has(each))
   if (lost !== undefined && earlier !== undefined) throw unknownNameError(lost, known)
@@ -56,17 +66,20 @@ export function followAssignments(
   })
 
   const keys = new Set(declared.map(({ name }) => name))
-  const newKeys = new Map([...pairs].map(([{ name }, { gradesKey }]) => [gradesKey, name]))
-  const gone = known.filter(({ gradesKey, hasRecords }) => hasRecords && !newKeys.has(gradesKey))
+  const successors = new Map<string, Successor>(
+    [...pairs].map(([{ name, max }, stored]) => [stored.gradesKey, { key: name, from: stored.max, to: max }]),
+  )
+  const gone = known.filter(({ gradesKey, hasRecords }) => hasRecords && !successors.has(gradesKey))
   const removed = gone.map(({ isRecent: _isRecent, hasRecords: _hasRecords, sheet: _sheet, ...assignment }) => {
-    const { gradesKey } = assignment
+    const { name, gradesKey, max } = assignment
     // The class file doesn't allow parentheses in a name.
-    newKeys.set(gradesKey, claimName(keys.has(gradesKey) ? `${assignment.name} (removed)` : gradesKey, keys))
-    return { ...assignment, gradesKey: newKeys.get(gradesKey)! }
+    const key = claimName(keys.has(gradesKey) ? `${name} (removed)` : gradesKey, keys)
+    successors.set(gradesKey, { key, from: max })
+    return { ...assignment, gradesKey: key }
   })
   const candidates = [...unclear.values()].flat()
   return {
-    earlier: earlier && renameRecords(earlier, newKeys, removed),
+    earlier: earlier && renameRecords(earlier, successors, removed),
     assignments,
     remarks: [
       ...[...pairs].flatMap(([{ name }, stored]) => (name === stored.name ? [] : describeRename(name, stored))),
@@ -126,16 +139,18 @@ function findLeftovers(
 
 function allManualGrades(earlier: StoredTerm | undefined): ManualGrade[] {
   const { manualGrades = [], history } = earlier ?? {}
-  return [...manualGrades, ...(history?.formerStudents.flatMap(({ setMarks }) => setMarks) ?? [])]
+  return [...manualGrades, ...(history?.formerStudents.flatMap(({ manualGrades }) => manualGrades) ?? [])]
 }
 
 /** Half of the scores are enough, because the file may have been corrected too. A zero is no evidence. */
-function hasMostScores(scores: readonly Score[], stored: readonly Score[], students: readonly Student[]): boolean {
+function hasMostScores(declared: ScoredAssignment, stored: ScoredAssignment, students: readonly Student[]): boolean {
   const idsOf = new Map(students.map((each) => [each.id, [each, ...formerRows(each)].map(({ id }) => id)]))
-  const earned = stored.filter(({ points }) => points > 0)
-  const repeated = earned.filter((before) =>
-    scores.some(({ student, points }) => points === before.points && idsOf.get(student)?.includes(before.student)),
-  )
+  const earned = stored.scores!.filter(({ points }) => points > 0)
+  const repeated = earned.filter((before) => {
+    const scaled = (before.points * declared.max) / stored.max
+    const own = declared.scores!.filter(({ student }) => idsOf.get(student)?.includes(before.student))
+    return own.some(({ points }) => points === before.points || isSameScore(points, scaled))
+  })
   return repeated.length > 0 && repeated.length >= earned.length / 2
 }
 
@@ -155,24 +170,33 @@ function claimName(preferred: string, taken: Set<string>): string {
 
 function renameRecords(
   earlier: StoredTerm,
-  newKeys: ReadonlyMap<string, string>,
+  successors: ReadonlyMap<string, Successor>,
   removedAssignments: readonly RemovedAssignment[],
 ): StoredTerm {
+  const newKey = (key: string): string => successors.get(key)?.key ?? key
+  const replaced = new Set([...successors.keys()].map(newKey))
+  const isKept = (key: string): boolean => successors.has(key) || !replaced.has(key)
   const renameGrades = (grades: readonly ManualGrade[]): ManualGrade[] =>
-    grades.map((grade) => ({ ...grade, lab: newKeys.get(grade.lab) ?? grade.lab }))
-  const replaced = new Set(newKeys.values())
-  const renameScores = <Value>(scores: { readonly [key: string]: Value }): { [key: string]: Value } => {
-    const kept = Object.entries(scores).filter(([key]) => newKeys.has(key) || !replaced.has(key))
-    return Object.fromEntries(kept.map(([key, score]) => [newKeys.get(key) ?? key, score]))
+    grades.map((grade) => ({ ...grade, lab: newKey(grade.lab), outOf: grade.outOf ?? successors.get(grade.lab)?.to }))
+  const rename = <Value>(byKey: Record<string, Value>, convert = (value: Value, _key: string) => value) =>
+    Object.fromEntries(
+      Object.entries(byKey)
+        .filter(([key]) => isKept(key))
+        .map(([key, value]) => [newKey(key), convert(value, key)]),
+    )
+  const rescale = (score: number, key: string): number => {
+    const { from = 1, to = from } = successors.get(key) ?? {}
+    return score * (to / from)
   }
   const renameHistory = (history: StudentHistory): StudentHistory => ({
     ...history,
-    labScores: renameScores(history.labScores),
-    loweredFrom: renameScores(history.loweredFrom ?? {}),
-    ...(history.manualEdits && { manualEdits: renameScores(history.manualEdits) }),
-    exported: history.exported
-      .filter(({ labs }) => labs.every((key) => newKeys.has(key) || !replaced.has(key)))
-      .map((each) => ({ ...each, labs: each.labs.map((key) => newKeys.get(key) ?? key) })),
+    labScores: rename(history.labScores, (score, key) => score && rescale(score, key)),
+    loweredFrom: rename(history.loweredFrom ?? {}, rescale),
+    ...(history.manualEdits && { manualEdits: rename(history.manualEdits) }),
+    exported: history.exported.map((each) => ({
+      ...each,
+      labs: each.labs.map((key) => (isKept(key) ? newKey(key) : formerGradeName)),
+    })),
   })
   const { students, formerStudents } = earlier.history
   return {
@@ -182,9 +206,9 @@ function renameRecords(
       ...earlier.history,
       removedAssignments,
       students: students.map(([id, history]) => [id, renameHistory(history)]),
-      formerStudents: formerStudents.map(({ student, setMarks, history }) => ({
+      formerStudents: formerStudents.map(({ student, manualGrades, history }) => ({
         student,
-        setMarks: renameGrades(setMarks),
+        manualGrades: renameGrades(manualGrades),
         history: history && renameHistory(history),
       })),
     },

@@ -1,7 +1,8 @@
-import type { ClassTerms } from '../grades/class-terms.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
 import { identityKey } from '../roster/identity.ts'
-import { listStudents, studentWithId, type Student } from '../roster/student.ts'
+import { listStudents, studentWithId, type Identity, type Student } from '../roster/student.ts'
+import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { ClassHistory, FormerStudent, StoredClass } from './history.ts'
 import { matchRosters } from './match-rosters.ts'
 
@@ -16,7 +17,7 @@ export interface StudentMoves {
  *
  * @param roster as `identifyStudents` returns it
  */
-export function studentFinder(roster: readonly Student[]): (student: Student) => Student | undefined {
+export function studentFinder(roster: readonly Student[]): (student: Identity) => Student | undefined {
   const rows = new Map([
     ...roster.flatMap((row) => (row.earlierRows ?? []).map((identity) => [identityKey(identity), row] as const)),
     ...roster.map((row) => [identityKey(row), row] as const),
@@ -24,46 +25,44 @@ export function studentFinder(roster: readonly Student[]): (student: Student) =>
   return (student) => rows.get(identityKey(student))
 }
 
-/**
- * Moves manual grades and grade history to the students' new IDs.
- *
- * @param owners the students of each submission, according to the new roster
- */
+/** Returns a function that finds the roster's rows for a submission's owners. */
+export function ownerFinder(roster: readonly Student[]): (work: Pick<LabSubmission, 'owners'>) => Student[] {
+  const findStudent = studentFinder(roster)
+  return ({ owners = [] }) => owners.flatMap((owner) => findStudent(owner) ?? [])
+}
+
+/** Moves manual grades and grade history to the students' new IDs. */
 export function moveRecords(
   earlier: StoredClass | undefined,
-  terms: Pick<ClassTerms, 'roster' | 'submissions'>,
-  owners: ReadonlyMap<string, readonly Student[]>,
+  settings: Pick<ClassSettings, 'roster' | 'submissions' | 'owners'>,
 ): StudentMoves & Pick<StoredClass, 'manualGrades'> & Pick<ClassHistory, 'students' | 'formerStudents'> {
   if (earlier === undefined) return { renamed: [], departed: [], manualGrades: [], students: [], formerStudents: [] }
-  const students = listStudents(terms)
-  const findRow = studentFinder(terms.roster ?? [])
+  const students = listStudents(settings)
+  const findRow = studentFinder(settings.roster ?? [])
   // Even if their row is unchanged, a student who is in question has to stay on record until the question is settled.
   const findInRoster = (student: Student): Student | undefined => {
     const row = findRow(student)
     return row?.mightBe !== undefined && student.mightBe === undefined ? undefined : row
   }
+  const owners = new Map(settings.owners)
+  const withIds = (ids: readonly string[] = []): Student | undefined =>
+    only(students.filter(({ id }) => ids.includes(id)))
   // Without a roster, a student's ID is the name of their submission, so the submission links the two runs.
   const find = (student: Student): Student | undefined => {
-    if (terms.roster !== null) {
-      return earlier.terms.roster === null
-        ? (only(owners.get(student.id) ?? []) ?? findInRoster(student))
-        : findInRoster(student)
-    }
-    const ownOrigins = earlier.history.origins.filter((origin) =>
-      origin.owners.some((each) => identityKey(each) === identityKey(student)),
-    )
-    const names = ownOrigins.length > 0 ? ownOrigins.map(({ submission }) => submission) : [student.id]
-    return only(students.filter(({ id }) => names.includes(id)))
+    if (settings.roster !== null)
+      return (earlier.settings.roster === null ? withIds(owners.get(student.id)) : undefined) ?? findInRoster(student)
+    const own = earlier.labSubmissions.filter((work) => work.owners?.map(identityKey).includes(identityKey(student)))
+    return withIds(own.length > 0 ? own.map(({ submission }) => submission) : [student.id])
   }
 
   const histories = new Map(earlier.history.students)
   const gradesByStudent = Map.groupBy(earlier.manualGrades, ({ student }) => student)
   const recordOf = (student: Student): FormerStudent => ({
     student,
-    setMarks: gradesByStudent.get(student.id) ?? [],
+    manualGrades: gradesByStudent.get(student.id) ?? [],
     history: histories.get(student.id),
   })
-  const previous = listStudents(earlier.terms)
+  const previous = listStudents(earlier.settings)
   // Earlier releases left manual grades under IDs that the roster no longer used.
   const orphans = [...gradesByStudent.keys()]
     .filter((id) => !previous.some((each) => each.id === id))
@@ -88,13 +87,19 @@ export function moveRecords(
       .map(({ student, after }) => ({ before: student, after })),
     departed: gone.flatMap(({ record, wasListed }) => (wasListed && hasLeft(record) ? [record] : [])),
     manualGrades: latestManualGrades(
-      found.flatMap(({ setMarks, after }) => setMarks.map((grade) => ({ ...grade, student: after.id }))),
+      found.flatMap(({ manualGrades, after }) => manualGrades.map((grade) => ({ ...grade, student: after.id }))),
     ),
     students: [
       ...new Map(found.flatMap(({ history, after }) => (history === undefined ? [] : [[after.id, history] as const]))),
     ],
-    formerStudents: gone.map(({ record }) => record),
+    formerStudents: gone.map(({ record }) => ({ ...record, student: withoutClearedCell(record.student, students) })),
   }
+}
+
+/** Once a `formerly` cell has been cleared, the same value is a new answer. */
+function withoutClearedCell(student: Student, roster: readonly Student[]): Student {
+  const { formerly, isConfirmed: _isConfirmed, ...rest } = student
+  return roster.some((row) => row.formerly === formerly) ? student : rest
 }
 
 /** Keeps only the most recent manual grade for each student and lab. */

@@ -1,5 +1,6 @@
 import { formatNumber } from '../../shared/format.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
+import { isSameScore } from '../grades/points.ts'
 import type { GradeRow } from '../term/term-reviews.ts'
 import { displayName } from '../roster/student.ts'
 import type { StudentHistory } from './history.ts'
@@ -25,13 +26,10 @@ export function gradeChanges(
     if (before === undefined) return []
     const after = scoresOf(grade)
     const labs = [...new Set([...Object.keys(before.labScores), ...Object.keys(after.labScores)])]
-    const changedLabs = labs.flatMap((lab) => {
-      const from = before.labScores[lab] ?? null
-      const to = after.labScores[lab] ?? null
-      return from === to ? [] : [`${lab}: ${formatChange(from, to)}`]
-    })
-    const isChanged = (lab: string): boolean => (before.labScores[lab] ?? null) !== (after.labScores[lab] ?? null)
-    if (ignored.length > 0 && labs.filter(isChanged).every((lab) => ignored.includes(lab))) return []
+    const scoresIn = (lab: string) => [before.labScores[lab] ?? null, after.labScores[lab] ?? null] as const
+    const changed = labs.filter((lab) => !isSameScore(...scoresIn(lab)))
+    if (ignored.length > 0 && changed.every((lab) => ignored.includes(lab))) return []
+    const changedLabs = changed.map((lab) => `${lab}: ${formatChange(...scoresIn(lab))}`)
     const name = safeLine(displayName(grade.student), 100)
     if (before.score === after.score) return changedLabs.length === 0 ? [] : [`  ${name}, ${changedLabs.join(', ')}`]
     const details = labs.length > 1 && changedLabs.length > 0 ? ` (${changedLabs.join(', ')})` : ''

@@ -1,47 +1,38 @@
-import type { ClassTerms } from '../grades/class-terms.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
 import type { Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { RemovedAssignment } from '../term/scored-assignment.ts'
+import type { LetterGrade } from '../term/term-rules.ts'
 
-/** Everything in a results directory that a later run builds on, except the grader's reports. */
-export interface StoredClass<Terms = ClassTerms> {
-  readonly terms: Terms
+/** A class without its assignments. */
+export interface StoredClass {
+  readonly settings: ClassSettings
   /** Includes work that doesn't currently count, because its lab isn't graded or its student left the roster. */
   readonly labSubmissions: readonly LabSubmission[]
   readonly manualGrades: readonly ManualGrade[]
   readonly history: ClassHistory
 }
 
-/** What we remember from earlier runs, so that a new download or roster can't silently undo them. */
+/** What we wrote in earlier runs, and who and what has left the class since. */
 export interface ClassHistory {
-  /** The origin of each stored submission. */
-  readonly origins: readonly Origin[]
   /** Each student's history, keyed by their ID in the current roster. */
   readonly students: readonly (readonly [id: string, history: StudentHistory])[]
   readonly formerStudents: readonly FormerStudent[]
   /** Latest first. Absent in earlier releases. */
   readonly removedAssignments?: readonly RemovedAssignment[]
+  /** Each scale that we've uploaded letters with. */
+  readonly letterScales?: readonly (readonly LetterGrade[])[]
+  /** The output files of the last run, relative to the results directory, so that we can delete stale ones. */
+  readonly written: readonly string[]
   /** The SHA-256 of each file as we wrote it, keyed by its path in the results directory. */
   readonly fileHashes: { readonly [path: string]: string }
-}
-
-export interface Origin {
-  readonly submission: string
-  /** The absolute path of the latest download that contained the submission, if known. */
-  readonly download: string | undefined
-  /**
-   * The submission's owners. We store whole roster rows rather than IDs, so that we can recognize them in a later
-   * roster.
-   */
-  readonly owners: readonly Student[]
-  /** The submission's entry in `ClassTerms.returns`. */
-  readonly returnTo: string | undefined
 }
 
 export interface StudentHistory {
   /** The total in the latest gradebook, or null if the student had no grade. */
   readonly score: number | null
+  /** Not rounded, so that they can be converted to a new scale. */
   readonly labScores: { readonly [lab: string]: number | null }
   /** The previous scores of the grades that went down, for the review list. */
   readonly loweredFrom?: { readonly [lab: string]: number }
@@ -72,9 +63,8 @@ export interface ExportedGrades {
 /** A student who matches no row of the current roster. We restore their records if they come back. */
 export interface FormerStudent {
   readonly student: Student
-  /** The student's manual grades. The field name is part of the stored JSON. */
-  readonly setMarks: readonly ManualGrade[]
+  readonly manualGrades: readonly ManualGrade[]
   readonly history: StudentHistory | undefined
 }
 
-export const emptyHistory: ClassHistory = { origins: [], students: [], formerStudents: [], fileHashes: {} }
+export const emptyHistory: ClassHistory = { students: [], formerStudents: [], written: [], fileHashes: {} }

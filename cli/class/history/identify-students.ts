@@ -2,6 +2,7 @@
 import { identityKey, isKnownAs, meansNew, sortedName, toIdentity, withPastOf } from '../roster/identity.ts'
 import { foldCase, nameWords } from '../roster/name-keys.ts'
 import type { Identity, Student } from '../roster/student.ts'
+import { uploadName } from '../submissions/lab-submission.ts'
 import type { StoredClass } from './history.ts'
 import { haveSimilarNames, matchRosters } from './match-rosters.ts'
 
@@ -37,7 +38,7 @@ export function identifyStudents(
 ): Student[] {
   const known = listKnownStudents(earlier)
   const { pairs, answered } = pairStudents(known, roster)
-  const uploads = earlier?.history.origins.map(({ submission }) => nameWords(submission)) ?? []
+  const uploads = [...new Set(earlier?.labSubmissions.map(uploadName))].map((name) => nameWords(name))
   const isInUse = (label: string): boolean =>
     hasOtherLists || uploads.some((words) => nameWords(label).every((word) => words.includes(word)))
   const handovers = findHandovers([...known.recent, ...known.departed], roster, pairs).filter(
@@ -92,7 +93,7 @@ export function holdHandovers(
 }
 
 function listKnownStudents(earlier: StoredClass | undefined): KnownStudents {
-  const previous = earlier?.terms.roster ?? []
+  const previous = earlier?.settings.roster ?? []
   const former = earlier?.history.formerStudents.map(({ student }) => student).reverse() ?? []
   const candidates = new Set(previous.flatMap(({ mightBe = [] }) => mightBe.map(identityKey)))
   const isCandidate = (student: Student): boolean => candidates.has(identityKey(student))
@@ -118,7 +119,9 @@ function pairStudents(known: KnownStudents, roster: readonly Student[]): { pairs
     const isSpent = (): boolean => likely.some(([before, after]) => after === row && before.formerly === formerly)
     if (formerly === undefined || (known.cells.has(formerly) && isSpent())) continue
     const matches = meansNew(formerly) ? [] : all.filter((each) => isKnownAs(each, formerly))
-    const named = matches.find((each) => !pairs.has(each)) ?? matches.find((each) => pairs.get(each) === row)
+    const own = matches.find((each) => pairs.get(each) === row)
+    // A student who has taken over a departed one's ID means their own when they repeat it.
+    const named = own?.earlierRows === undefined ? (matches.find((each) => !pairs.has(each)) ?? own) : own
     if (named !== undefined) pairs.set(named, row)
     if (named !== undefined || meansNew(formerly)) answered.add(row)
   }

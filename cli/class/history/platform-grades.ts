@@ -1,13 +1,15 @@
 import { formatNumber } from '../../shared/format.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
-import type { ExportedGrades, StudentHistory } from './history.ts'
+import type { ClassHistory, ExportedGrades, StudentHistory } from './history.ts'
 import { roundToHundredths, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
 import { nameKey } from '../roster/name-keys.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
-import { entryIn, gradeTargets, type GradeTarget } from '../roster/lab-columns.ts'
+import { entryIn, gradeTargets, type GradeTarget, type PlatformEntry } from '../roster/lab-columns.ts'
+import { letterGradeName } from '../roster/named-columns.ts'
+import { letterFor, type LetterGrade } from '../term/term-rules.ts'
 
 /** The grades and comments that we've exported to the platform for one student. */
 export type ExportRecord = Pick<StudentHistory, 'exported' | 'comments'>
@@ -51,6 +53,55 @@ export function gradeCells(
       isOverridden: grade !== undefined && !isFree && normalizeGrade(entry) !== normalizeGrade(grade),
     }
   })
+}
+
+/** Whether the entry is a grade that we wrote, rather than the instructor's. */
+export function isOurEntry({ entry, labs }: PlatformEntry, { exported }: ExportRecord = noExports): boolean {
+  return exported.some(
+    (each) => each.labs.some((lab) => labs.includes(lab)) && each.values.includes(normalizeGrade(entry)),
+  )
+}
+
+/** We normally avoid a column that already has grades, but not if those grades came from importing our file. */
+export function withOurColumns(sheet: ImportSheet, labs: readonly string[], history: ClassHistory): ImportSheet {
+  const exported = history.students.flatMap(([, student]) => student.exported)
+  const ours = new Set(
+    exported.filter((each) => each.labs.some((lab) => labs.includes(lab))).map(({ column }) => column),
+  )
+  return {
+    ...sheet,
+    marks: sheet.marks.map((column) => (ours.has(column.name) ? { ...column, isUsed: false } : column)),
+  }
+}
+
+/**
+ * Canvas exports a letter as the points that it stands for. This turns them back into the letter, if it's one that we
+ * wrote for the student. The platform may still have any of the scales that the class has used.
+ */
+export function withOurLetters(
+  sheet: ImportSheet,
+  scales: readonly (readonly LetterGrade[])[],
+  exports: ReadonlyMap<string, ExportRecord>,
+): ImportSheet {
+  const target = gradeTargets(sheet, [letterGradeName])[0]!
+  const { max } = target.column
+  const toLetter = (entry: string, { exported }: ExportRecord = noExports): string => {
+    const points = Number(normalizeGrade(entry))
+    const written = valuesFor(target, exported)
+    if (entry === '' || Number.isNaN(points) || written.includes(normalizeGrade(entry))) return entry
+    // In a column that's worth no points, every letter comes back as 0.
+    if (max === 0 && points === 0) return written[0] ?? entry
+    const percent = roundToHundredths((100 * points) / (max || 100))
+    const letters = scales.map((scale) => letterFor(percent, { letters: scale })!)
+    return written.flatMap((value) => letters.filter((letter) => normalizeGrade(letter) === value))[0] ?? entry
+  }
+  const entries = sheet.entries?.map(([id, cells]) => {
+    const converted = cells.map((cell, i) =>
+      sheet.marks[i] === target.column ? toLetter(cell, exports.get(id)) : cell,
+    )
+    return [id, converted] as const
+  })
+  return { ...sheet, ...(entries && { entries }) }
 }
 
 /**

@@ -4,8 +4,8 @@ import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { ScoredAssignment } from '../term/scored-assignment.ts'
 
 /** Returns lines that ask about each student and assignment that could be either renamed or new. */
-export function renameQuestions(term: Pick<StoredTerm, 'terms' | 'assignments'>): string[] {
-  const roster = term.terms.roster ?? []
+export function renameQuestions(term: Pick<StoredTerm, 'settings' | 'assignments'>): string[] {
+  const roster = term.settings.roster ?? []
   return [...studentQuestions(roster), ...holdQuestions(roster), ...scoredAssignments(term).flatMap(assignmentQuestion)]
 }
 

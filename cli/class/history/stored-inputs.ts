@@ -11,7 +11,7 @@ export function rowInputs({ extension, group, handedIn, status, submission }: St
 
 /** Adds the inputs of every student whose identity is settled to each assignment's `heldInputs`. */
 export function withHeldInputs(term: StoredTerm): StoredTerm {
-  const settled = listStudents(term.terms).filter(({ mightBe }) => mightBe === undefined)
+  const settled = listStudents(term.settings).filter(({ mightBe }) => mightBe === undefined)
   const assignments = term.assignments.map((assignment) => {
     const inputs = settled.map((student) => [identityKey(student), storedInputs(assignment, student.id)] as const)
     return { ...assignment, heldInputs: { ...assignment.heldInputs, ...Object.fromEntries(inputs) } }
@@ -31,6 +31,6 @@ function storedInputs(assignment: Assignment, id: string): AssignmentInputs {
   if (assignment.kind !== 'labs') {
     return { isExcused, points: assignment.scores?.find(({ student }) => student === id)?.points }
   }
-  const row = assignment.terms.roster?.find((student) => student.id === id)
+  const row = assignment.settings.roster?.find((student) => student.id === id)
   return { isExcused, ...(row && rowInputs(row)) }
 }

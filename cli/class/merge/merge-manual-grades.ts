@@ -5,7 +5,7 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import { inputRequiredError, type CliError } from '../../shared/failure.ts'
 import { formatArgument, formatCount, formatNumber } from '../../shared/format.ts'
-import type { ManualGrade } from '../grades/student-grade.ts'
+import { onScale, type ManualGrade } from '../grades/student-grade.ts'
 import { studentFinder } from '../history/follow-students.ts'
 import type { FormerStudent } from '../history/history.ts'
 import { applyManualEdit, listEdits } from '../history/manual-edits.ts'
@@ -36,12 +36,12 @@ interface Version {
  * @param sources including the term's own directory, if it has results
  */
 export function mergeManualGrades(term: StoredTerm, sources: readonly MergeSource[]): StoredTerm {
-  const findRow = studentFinder(listStudents(term.terms))
+  const findRow = studentFinder(listStudents(term.settings))
   const seen = new Set(listVersions({ folder: '', stored: term }).flatMap(({ edits }) => [...edits]))
   const placed = sources.flatMap(listVersions).flatMap((version) => {
     const student = findRow(version.student)
     const lab = findName(version, term)
-    const isIdentified = student !== undefined && (student.mightBe === undefined || !!version.student.mightBe)
+    const isIdentified = student !== undefined && !isNewlyInQuestion(student, version)
     if (isIdentified && lab !== undefined) return { version, student: student.id, lab }
     const hasLeft = version.source.stored.history.formerStudents.some((each) => each.student === version.student)
     if (!hasLeft && !hasAll(seen, version.edits)) throw unplacedError(version, isIdentified)
@@ -55,7 +55,7 @@ export function mergeManualGrades(term: StoredTerm, sources: readonly MergeSourc
     const times = versions.flatMap(({ edits }) => [...edits])
     if (times.length === 0) continue
     const latest = findLatest(versions)
-    if (new Set(latest.map(({ grade }) => grade?.points)).size > 1) conflicts.push(latest)
+    if (new Set(latest.map(shareOf)).size > 1) conflicts.push(latest)
     const { student, lab } = group[0]!
     const grade = latest.flatMap((each) => each.grade ?? []).sort((a, b) => b.at.localeCompare(a.at))[0]
     merged = applyManualEdit(merged, { student, lab, grade: grade && { ...grade, student, lab }, times })
@@ -64,37 +64,46 @@ export function mergeManualGrades(term: StoredTerm, sources: readonly MergeSourc
   return merged
 }
 
+function isNewlyInQuestion(student: Student, version: Version): boolean {
+  return student.mightBe !== undefined && version.student.mightBe === undefined
+}
+
+/** Two directories can have the same grade on different scales. */
+function shareOf({ grade }: Version): number | undefined {
+  return grade && onScale(grade, 100).points
+}
+
 /** Lists a version for each recorded change and, except in a shard, an empty one for every other grade. */
 function listVersions(source: MergeSource): Version[] {
   const graded = isWholeClass(source) ? listGraded(source.stored) : []
-  return listRecords(source.stored).flatMap(({ student, setMarks, history }) => {
-    const labs = new Set([...graded, ...setMarks.map(({ lab }) => lab), ...Object.keys(history?.manualEdits ?? {})])
+  return listRecords(source.stored).flatMap(({ student, manualGrades, history }) => {
+    const labs = new Set([...graded, ...manualGrades.map(({ lab }) => lab), ...Object.keys(history?.manualEdits ?? {})])
     return [...labs].map((lab): Version => {
-      const grade = setMarks.find((each) => each.lab === lab)
+      const grade = manualGrades.find((each) => each.lab === lab)
       const isUntracked = grade !== undefined && listEdits(lab, undefined, history).length === 0
       return { source, student, lab, grade, edits: new Set(listEdits(lab, grade, history)), isUntracked }
     })
   })
 }
 
-function listRecords({ terms, manualGrades, history }: StoredTerm): FormerStudent[] {
+function listRecords({ settings, manualGrades, history }: StoredTerm): FormerStudent[] {
   const histories = new Map(history.students)
   const grades = Map.groupBy(manualGrades, ({ student }) => student)
-  const rows = new Map(listStudents(terms).map((student) => [student.id, student]))
+  const rows = new Map(listStudents(settings).map((student) => [student.id, student]))
   const current = [...new Set([...rows.keys(), ...grades.keys()])].map((id) => ({
     student: rows.get(id) ?? studentWithId(id),
-    setMarks: grades.get(id) ?? [],
+    manualGrades: grades.get(id) ?? [],
     history: histories.get(id),
   }))
   return [...current, ...history.formerStudents]
 }
 
 function listGraded(term: StoredTerm): string[] {
-  return [...term.terms.labs, ...scoredAssignments(term).map(({ name }) => name)]
+  return [...term.settings.labs, ...scoredAssignments(term).map(({ name }) => name)]
 }
 
 export function isWholeClass({ stored }: MergeSource): boolean {
-  return stored.terms.shard === '1/1'
+  return stored.settings.shard === '1/1'
 }
 
 /** Returns the term's name for the lab or assignment, or undefined if it counts in the source but not in the term. */
@@ -127,7 +136,7 @@ function withFormerStudents(term: StoredTerm, sources: readonly MergeSource[]): 
   const findRow = studentFinder(listRecords(term).map(({ student }) => student))
   const unknown = sources
     .flatMap(({ stored }) => stored.history.formerStudents)
-    .filter(({ student, setMarks }) => setMarks.length > 0 && findRow(student) === undefined)
+    .filter(({ student, manualGrades }) => manualGrades.length > 0 && findRow(student) === undefined)
   return { ...term, history: { ...term.history, formerStudents: [...term.history.formerStudents, ...unknown] } }
 }
 
@@ -148,11 +157,11 @@ function conflictError(conflicts: readonly (readonly Version[])[]): CliError {
 
 function describeConflict(versions: readonly Version[]): string[] {
   const { student, lab } = versions[0]!
-  const choices = [...Map.groupBy(versions, ({ grade }) => grade?.points)].flatMap(([points, agreeing]) => [
+  const choices = [...Map.groupBy(versions, shareOf)].flatMap(([share, agreeing]) => [
     ...agreeing.map((version) => `  ${version.source.folder}: ${describeVersion(version)}`),
     '    To keep this, run:',
     ...versions
-      .filter(({ grade }) => grade?.points !== points)
+      .filter((version) => shareOf(version) !== share)
       .map((other) => `      ${setCommand(other, agreeing[0]!.grade)}`),
   ])
   return [`${safeLine(displayName(student))}, ${lab}:`, ...choices]
@@ -165,7 +174,11 @@ function describeVersion({ grade, edits }: Version): string {
 
 /** Returns the command that gives a directory this grade. */
 function setCommand({ source, student, lab }: Version, grade: ManualGrade | undefined): string {
-  const points = grade === undefined ? 'none' : `${grade.points} --why ${shellQuote(grade.why)}`
+  const max = scoredAssignments(source.stored).find(({ name }) => name === lab)?.max
+  const points =
+    grade === undefined
+      ? 'none'
+      : `${max === undefined ? grade.points : onScale(grade, max).points} --why ${shellQuote(grade.why)}`
   const out = formatArgument(source.folder)
   return `npx peerlab class set ${shellQuote(student.id)} ${shellQuote(lab)} ${points} --out ${out}`
 }

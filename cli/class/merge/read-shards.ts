@@ -2,13 +2,13 @@
 import { join, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { safeLine } from '../../../shared/safe-text.ts'
+import type { LabReport } from '../../grading/report.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { formatArgument, formatCount } from '../../shared/format.ts'
 import { awaitingSheets, oralCandidates } from '../exam/oral-exams.ts'
-import type { ClassTerms } from '../grades/class-terms.ts'
-import { ClassState, stateFile, type StoredResult } from '../history/state.ts'
-import { storedClassIn } from '../history/stored-class.ts'
-import { contentHash, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
+import { ClassState, stateFile, type Results } from '../history/state.ts'
+import { contentHash, uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
 import type { StoredTerm } from '../term/assignment.ts'
 import { countedLabSubmissions } from '../term/lab-grades.ts'
 import { isWholeClass, type MergeSource } from './merge-manual-grades.ts'
@@ -16,34 +16,35 @@ import { isWholeClass, type MergeSource } from './merge-manual-grades.ts'
 /** One submission's work on one lab, with its result and the shard directory that it came from. */
 interface ShardResult {
   readonly labSubmission: LabSubmission
-  readonly graded: StoredResult
+  readonly report: LabReport
   readonly folder: string
 }
 
 /** The part of a class that its shards must agree on. */
-export type ShardSettings = Pick<StoredTerm, 'terms' | 'assignments'>
+type ShardSettings = Pick<StoredTerm, 'settings' | 'assignments'>
 
 export interface Shard extends MergeSource {
-  /** The work that it has graded, whether or not that work counts now. */
-  readonly results: readonly ShardResult[]
+  /** The results of its work, whether or not that work counts now. */
+  readonly results: Results
   /** The students whose oral exams it didn't finish. */
   readonly missingExams: readonly string[]
 }
 
 export interface CombinedShards extends ShardSettings {
-  readonly found: ReadonlyMap<string, ShardResult>
+  readonly work: readonly LabSubmission[]
 }
 
 export function readShard(folder: string): Shard {
   const state = ClassState.open(join(resolve(folder), stateFile))
   try {
-    const stored = storedClassIn(state)
+    const stored = state.read()
     if (stored === undefined) throw new UsageError(`${folder} hasn't been graded yet.`, 'Grade this shard first.')
-    const results = stored.labSubmissions.flatMap((labSubmission) => {
-      const graded = state.result(labSubmission.submission, labSubmission.lab)
-      return graded === undefined ? [] : { labSubmission, graded, folder }
-    })
-    const awaiting = stored.terms.oralExams === true ? awaitingSheets(folder, oralCandidates(state)) : []
+    const results = new Map<string, LabReport>()
+    for (const { digest } of stored.labSubmissions) {
+      const report = state.result(digest)
+      if (report !== undefined) results.set(digest!, report)
+    }
+    const awaiting = stored.settings.oralExams === true ? awaitingSheets(folder, oralCandidates(state)) : []
     return { folder, stored, results, missingExams: awaiting.map(({ student }) => student.id) }
   } finally {
     state.close()
@@ -57,36 +58,45 @@ export function combineShards(shards: readonly Shard[]): CombinedShards {
   const counted: LabSubmission[] = []
   for (const shard of shards) {
     checkSettings(first, shard)
-    const own = countedLabSubmissions(shard.stored)
-    const keys = new Set(own.map(workKey))
-    counted.push(...own)
-    for (const result of shard.results) if (keys.has(workKey(result.labSubmission))) addResult(found, result)
+    for (const labSubmission of countedLabSubmissions(shard.stored)) {
+      const report = shard.results.get(labSubmission.digest ?? '')
+      if (report !== undefined) addResult(found, { labSubmission, report, folder: shard.folder })
+      counted.push(labSubmission)
+    }
   }
-  const asOf = Math.max(...shards.map(({ stored }) => stored.terms.asOf ?? 0))
-  const terms = { ...first.stored.terms, ...(asOf !== 0 && { asOf }) }
-  const combined = { terms, assignments: first.stored.assignments, found }
-  checkComplete(combined, counted)
-  return combined
+  const asOf = Math.max(...shards.map(({ stored }) => stored.settings.asOf ?? 0))
+  const settings = { ...first.stored.settings, ...(asOf !== 0 && { asOf }) }
+  checkComplete(settings, found, counted)
+  return {
+    settings,
+    assignments: first.stored.assignments,
+    work: [...found.values()].map((each) => each.labSubmission),
+  }
 }
 
 /** Whether the directory has all the results of a class file, as an assistant's copy does. */
 export function isClassCopy(source: MergeSource): boolean {
-  return isWholeClass(source) && source.stored.terms.classFile !== undefined
-}
-
-function workKey({ submission, lab }: LabSubmission): string {
-  return JSON.stringify([submission, lab])
+  return isWholeClass(source) && source.stored.settings.classFile !== undefined
 }
 
 /**
  * Omits the grading settings that can differ between machines because they contain file dates, paths, or start times.
  */
-type ComparedTerms = Omit<
-  Required<ClassTerms>,
-  'shard' | 'account' | 'asked' | 'asOf' | 'returns' | 'timeZone' | 'classFile' | 'inputs' | 'oralExams'
+type ComparedSettings = Omit<
+  Required<ClassSettings>,
+  | 'shard'
+  | 'summary'
+  | 'savedOptions'
+  | 'asOf'
+  | 'returns'
+  | 'timeZone'
+  | 'classFile'
+  | 'inputs'
+  | 'hasTermGrade'
+  | 'oralExams'
 >
 
-const termNames: { readonly [name in keyof ComparedTerms]: string } = {
+const settingNames: { readonly [name in keyof ComparedSettings]: string } = {
   labs: 'labs',
   roster: 'rosters',
   sheet: 'rosters',
@@ -97,7 +107,7 @@ const termNames: { readonly [name in keyof ComparedTerms]: string } = {
   owners: 'submission owners',
   unsure: 'submission owners',
   anyway: '--anyway settings',
-  judgedBy: 'grader versions or keys',
+  gradedWith: 'grader versions or keys',
   revisions: 'lab revisions',
 }
 
@@ -113,28 +123,28 @@ function checkSettings(first: Shard, other: Shard): void {
             'To add up different assignments, list them in a class file instead: npx peerlab class init <dir>',
     )
   }
-  for (const [name, label] of Object.entries(termNames) as [keyof typeof termNames, string][]) {
-    compare(label, ({ terms }) => terms[name])
+  for (const [name, label] of Object.entries(settingNames) as [keyof typeof settingNames, string][]) {
+    compare(label, ({ settings }) => settings[name])
   }
   compare('assignments', ({ assignments }) => assignments)
 }
 
 /** Drops what a shard remembers from its earlier runs, because another shard may be in a new directory. */
 function withoutPast(settings: unknown): unknown {
-  const remembered = ['origins', 'missingRows', 'earlierRows', 'earlierNames', 'sheets', 'heldInputs']
+  const remembered = ['missingRows', 'earlierRows', 'earlierNames', 'sheets', 'heldInputs']
   return JSON.parse(
     JSON.stringify(settings ?? null, (key, value: unknown) => (remembered.includes(key) ? undefined : value)),
   )
 }
 
 function addResult(found: Map<string, ShardResult>, result: ShardResult): void {
-  const { labSubmission, graded, folder } = result
+  const { labSubmission, folder } = result
   const key = workKey(labSubmission)
   const before = found.get(key)
   const isSame =
     before === undefined ||
     (contentHash(before.labSubmission) === contentHash(labSubmission) &&
-      isDeepStrictEqual(verdictsOf(before.graded), verdictsOf(graded)))
+      isDeepStrictEqual(verdictsOf(before), verdictsOf(result)))
   if (!isSame) {
     throw new UsageError(
       `${before.folder} and ${folder} have different results for ${safeLine(labSubmission.submission)} in ${labSubmission.lab}.`,
@@ -144,11 +154,15 @@ function addResult(found: Map<string, ShardResult>, result: ShardResult): void {
   if (before === undefined) found.set(key, result)
 }
 
-function verdictsOf({ report }: StoredResult): unknown {
+function verdictsOf({ report }: ShardResult): unknown {
   return report.tasks.map(({ id, status, score }) => [id, status, score])
 }
 
-function checkComplete({ terms: { submissions }, found }: CombinedShards, counted: readonly LabSubmission[]): void {
+function checkComplete(
+  { submissions }: ClassSettings,
+  found: ReadonlyMap<string, ShardResult>,
+  counted: readonly LabSubmission[],
+): void {
   const graded = new Set([...found.values()].map(({ labSubmission }) => labSubmission.submission))
   for (const work of counted) if (!found.has(workKey(work))) graded.delete(uploadName(work))
   const missing = submissions.filter((name) => !graded.has(name))

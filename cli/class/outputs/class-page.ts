@@ -8,7 +8,7 @@ import type { StudentGrade } from '../grades/student-grade.ts'
 import type { ClassGrades } from '../grades/compute-grades.ts'
 import { similaritySection } from './similarity-section.ts'
 import { classPageStyle } from './class-page-style.ts'
-import type { ClassTerms } from '../grades/class-terms.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
 import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 import { examsSection } from '../exam/exam-links.ts'
 import { medalsSection } from './medals.ts'
@@ -25,7 +25,7 @@ export interface PageData {
   readonly items: readonly ItemStatistics[]
   readonly failures: readonly FailureGroup[]
   readonly similarities: readonly LabSimilarity[]
-  readonly terms: ClassTerms
+  readonly settings: ClassSettings
   /** The results directory, which the suggested commands name. */
   readonly out: string
   /** The IDs of the students who have an oral exam page. Default: none. */
@@ -55,7 +55,7 @@ const sections = [
  * Renders the class summary as a self-contained page with no scripts or network requests. The output is deterministic.
  */
 export function renderClassPage(data: PageData): string {
-  const { terms, examined = [], uploads = [] } = data
+  const { settings, examined = [], uploads = [] } = data
   const medals = medalsSection(data.grades.all)
   const isEmpty: { readonly [id: string]: boolean } = {
     exams: examined.length === 0,
@@ -64,13 +64,13 @@ export function renderClassPage(data: PageData): string {
   }
   const shownSections = sections.filter(([id]) => !isEmpty[id])
   const content = html`<h1>Class summary</h1>
-    <p class="soft">${terms.labs.join(', ')}</p>
+    <p class="soft">${settings.labs.join(', ')}</p>
     <nav>${shownSections.map(([id, name]) => html`<a href="#${id}">${name}</a>`)}</nav>
     ${reviewSection(data.grades, data.out)}${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)}
     ${uploadsSection(uploads)} ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)}
-    ${list('Submissions', terms.account ?? [])} ${tasks(data.items)} ${failures(data.failures)}
+    ${list('Submissions', settings.summary ?? [])} ${tasks(data.items)} ${failures(data.failures)}
     ${similaritySection(data.similarities)} ${medals}${examsSection(examined)} ${environmentSection(data)}`
-  return htmlPage(`Class summary: ${terms.labs.join(', ')}`, classPageStyle, content)
+  return htmlPage(`Class summary: ${settings.labs.join(', ')}`, classPageStyle, content)
 }
 
 function keyStatistics(data: PageData): Markup {
@@ -78,7 +78,7 @@ function keyStatistics(data: PageData): Markup {
   const submitted = all.filter(hasSubmitted)
   const pending = all.filter(({ score }) => score === null).length
   const shares = shownFractions(data)
-  const statistics: readonly (readonly [string, string | number])[] = data.term.isDeclared
+  const statistics: readonly (readonly [string, string | number])[] = data.term.hasTermGrade
     ? [
         ['students', all.length],
         [
@@ -103,7 +103,7 @@ function keyStatistics(data: PageData): Markup {
 
 /** Returns the weighted grades if a class file declares weights, or else the scores of submitted work, from 0 to 1. */
 function shownFractions({ grades, term }: PageData): number[] {
-  if (!term.isDeclared) return scoreFractions(grades.all.filter(hasSubmitted))
+  if (!term.hasTermGrade) return scoreFractions(grades.all.filter(hasSubmitted))
   return term.students.flatMap(({ grade }) => (grade === null ? [] : grade / 100))
 }
 
@@ -122,11 +122,12 @@ function formatAverage(average: (values: readonly number[]) => number, shares: r
 }
 
 function scores(data: PageData): Markup {
-  const { grades, term, terms } = data
-  const missing = grades.all.filter((grade) => !hasSubmitted(grade) && grade.score !== null && terms.labs.length > 0)
+  const { grades, term, settings } = data
+  const missing = grades.all.filter((grade) => !hasSubmitted(grade) && grade.score !== null && settings.labs.length > 0)
   return html`<h2 id="scores">Scores</h2>
     <p class="soft">
-      ${term.isDeclared ? 'Weighted grades so far' : 'Scores of the students who submitted work'}, after late penalties.
+      ${term.hasTermGrade ? 'Weighted grades so far' : 'Scores of the students who submitted work'}, after late
+      penalties.
     </p>
     <div class="panel">${histogram(shownFractions(data))}</div>
     ${warningList(

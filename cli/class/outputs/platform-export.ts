@@ -1,14 +1,16 @@
 import type { ClassGrades } from '../grades/compute-grades.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
-import type { ExportedGrades } from '../history/history.ts'
+import type { ClassHistory, ExportedGrades } from '../history/history.ts'
 import {
   allowReplacing,
   describeOverride,
   entryPoints,
   gradeCells,
+  isOurEntry,
   leftoverGrades,
   platformChanges,
   recordExport,
+  withOurLetters,
   withPlatformGrades,
   type ExportRecord,
   type UploadedGrade,
@@ -34,7 +36,7 @@ export interface UncountedEntry {
 interface ImportFile {
   /** The assignment whose directory gets the file. Default: it goes in the results directory. */
   readonly directory?: string | undefined
-  /** What the file's grades are for. Default: they're all the grades of a class that has no class file. */
+  /** What the file's grades are for. Default: the notes about it have no heading. */
   readonly title?: string | undefined
   /** Default: `gradebook`. */
   readonly stem?: string
@@ -49,10 +51,13 @@ export class PlatformExport {
   /** Lines that list the platform's grades that an import will change, and those that we keep. */
   readonly notes: string[] = []
   readonly uncounted: UncountedEntry[] = []
+  /** The records as the last run left them. */
+  readonly #earlier: ReadonlyMap<string, ExportRecord>
   readonly #records: Map<string, ExportRecord>
   readonly #replaceLabs: ReplaceLabs
 
   constructor(records: ReadonlyMap<string, ExportRecord>, replaceLabs: ReplaceLabs = () => []) {
+    this.#earlier = records
     this.#records = new Map(records)
     this.#replaceLabs = replaceLabs
   }
@@ -87,8 +92,8 @@ export class PlatformExport {
   }
 
   /** Returns the final grade that {@link add} would, without writing or recording anything. */
-  preview(sheet: ImportSheet | undefined, grade: StudentGrade, assignment?: string): StudentGrade {
-    return takesPoints(sheet) ? withPlatformGrades(sheet, grade, this.#recordFor(sheet, grade, assignment)) : grade
+  preview(sheet: ImportSheet | undefined, grade: StudentGrade): StudentGrade {
+    return takesPoints(sheet) ? withPlatformGrades(sheet, grade, this.#recordFor(sheet, grade)) : grade
   }
 
   /**
@@ -100,7 +105,7 @@ export class PlatformExport {
     const sheet = findSheet(assignment)
     const edits = new Map<string, ScoredOutcome>()
     if (!takesPoints(sheet)) return edits
-    for (const grade of grades) this.#forgetOtherColumn(sheet, grade, name)
+    for (const grade of grades) this.#followColumn(sheet, grade)
     const records = this.#write(sheet, grades, { directory: name, title: name })
     for (const grade of grades) {
       const { id } = grade.student
@@ -117,7 +122,7 @@ export class PlatformExport {
   }
 
   /** Letters get their own file, so that a platform that refuses them still takes the numbers. */
-  addTerm(sheet: ImportSheet | undefined, term: TermResults): void {
+  addTerm(sheet: ImportSheet | undefined, term: TermResults, scales: ClassHistory['letterScales'] = []): void {
     if (!takesPoints(sheet) || term.students.every(({ grade }) => grade === null)) return
     const advice = "They don't change Peerlab's gradebook or reports."
     const totals = gradeTermAsOne(term)
@@ -130,7 +135,8 @@ export class PlatformExport {
       const grade = { ...total, parts: [{ ...total.parts[0]!, lab: letterGradeName }] }
       return isOverridden ? withoutUpload(grade) : { ...grade, letter: term.students[i]!.letter ?? undefined }
     })
-    this.#write(sheet, letters, { title: 'Letter grade', stem: 'letters', advice })
+    const lettersSheet = withOurLetters(sheet, [...scales, term.rules.letters], this.#records)
+    this.#write(lettersSheet, letters, { title: 'Letter grade', stem: 'letters', advice })
   }
 
   /** Returns what we had exported to the sheet's cells before this run, by student ID. */
@@ -139,37 +145,48 @@ export class PlatformExport {
     const records = new Map<string, ExportRecord>()
     for (const grade of grades) {
       const { id } = grade.student
-      const others = this.record(id).exported.filter((each) => !isAbout(each, grade, title))
-      const record = this.#recordFor(sheet, grade, title)
+      const others = this.record(id).exported.filter((each) => !isAbout(each, grade))
+      const record = this.#recordFor(sheet, grade)
       const { exported, comments } = recordExport(sheet, grade, record)
-      // With a class file, a cell only has a record once we've written to it.
-      const own = exported.filter(({ values }) => title === undefined || values.length + record.exported.length > 0)
+      // A cell only has a record once we've written to it.
+      const own = exported.filter(({ values }) => values.length > 0 || record.exported.length > 0)
       this.#records.set(id, { comments, exported: [...others, ...own] })
       records.set(id, record)
     }
     const file = `${stem}-${sheet.platform}.csv`
     this.files.set(directory === undefined ? file : `${directory}/${file}`, fillSheet(sheet, grades, records))
-    const changes = platformChanges(sheet, grades, records, { file, advice })
-    if (title !== undefined) changes.push(...leftoverGrades(sheet, grades, records))
+    const changes = [
+      ...platformChanges(sheet, grades, records, { file, advice }),
+      ...leftoverGrades(sheet, grades, records),
+    ]
     if (title !== undefined && changes.length > 0) this.notes.push(`${title}:`)
     this.notes.push(...changes)
     return records
   }
 
-  /** If an assignment moves to another column, the entries that were already there aren't edits of our grades. */
-  #forgetOtherColumn(sheet: ImportSheet, grade: StudentGrade, name: string): void {
-    const { isOverridden, target } = gradeCells(sheet, grade, this.#recordFor(sheet, grade, name))[0]!
-    if (!isOverridden) return
-    const { exported, comments } = this.record(grade.student.id)
+  /**
+   * If an assignment moves to another column, it may replace what we wrote there for another one. Any other entries that
+   * were already there aren't edits of its grades.
+   */
+  #followColumn(sheet: ImportSheet, grade: StudentGrade): void {
+    const { id } = grade.student
+    const { isOverridden, target, entry } = gradeCells(sheet, grade, this.#recordFor(sheet, grade))[0]!
+    const isInColumn = ({ column }: ExportedGrades): boolean => columnTitle(column) === columnTitle(target.column.name)
+    const earlier = formatOf(sheet).isForOneAssignment ? undefined : this.#earlier.get(id)
+    const inherited = (earlier?.exported ?? []).filter(
+      (each) => isInColumn(each) && !isAbout(each, grade) && (entry === '' || isOurEntry({ ...each, entry }, earlier)),
+    )
     const isStale = (each: ExportedGrades): boolean =>
-      isAbout(each, grade, name) && columnTitle(each.column) !== columnTitle(target.column.name)
-    this.#records.set(grade.student.id, { comments, exported: exported.filter((each) => !isStale(each)) })
+      inherited.includes(each) || (isOverridden && isAbout(each, grade) && !isInColumn(each))
+    const { exported, comments } = this.record(id)
+    const own = inherited.map((each) => ({ ...each, labs: target.labs }))
+    this.#records.set(id, { comments, exported: [...exported.filter((each) => !isStale(each)), ...own] })
   }
 
-  #recordFor(sheet: ImportSheet, grade: UploadedGrade, title: string | undefined): ExportRecord {
+  #recordFor(sheet: ImportSheet, grade: UploadedGrade): ExportRecord {
     const { id } = grade.student
     const { exported, comments } = this.record(id)
-    const own = exported.filter((each) => isAbout(each, grade, title))
+    const own = exported.filter((each) => isAbout(each, grade))
     return allowReplacing(sheet, grade, this.#replaceLabs(id), { comments, exported: own })
   }
 }
@@ -183,6 +200,6 @@ function takesPoints(sheet: ImportSheet | undefined): sheet is ImportSheet {
 }
 
 /** Every Moodle worksheet calls its column "Grade", so only the labs tell two assignments' cells apart. */
-function isAbout({ labs }: ExportedGrades, { parts }: StudentGrade, title: string | undefined): boolean {
-  return title === undefined || parts.some(({ lab }) => labs.includes(lab))
+function isAbout({ labs }: ExportedGrades, { parts }: StudentGrade): boolean {
+  return parts.some(({ lab }) => labs.includes(lab))
 }

@@ -22,10 +22,10 @@ export function renderSummaryAndExams(
   otherFiles: readonly string[] = [],
 ): Map<string, string> {
   const { grades, term } = final
-  const { terms } = stored
+  const { settings } = stored
   const labSubmissions = countedLabSubmissions(stored)
-  const manifests = terms.labs.map((lab) => findManifest(lab))
-  const rows = countedReports(grades.all, terms.labs)
+  const manifests = settings.labs.map((lab) => findManifest(lab))
+  const rows = countedReports(grades.all, settings.labs)
   const similarities = manifests.map((manifest, i) => {
     const counted = new Set(grades.all.flatMap(({ sources }) => sources[i] ?? []))
     return labSimilarity(
@@ -41,8 +41,8 @@ export function renderSummaryAndExams(
   ])
   const examined = students.map(({ id }) => id).filter((id) => files.has(studentPagePath(oralExamPaths.sheets, id)))
   const preparedExams = exams.map(({ name }) => name).filter((name) => files.has(examPaths(name).sheets))
-  const page = { grades, rows, items: itemStatistics(rows), failures: failureGroups(rows), similarities, terms }
-  const uploads = term.isDeclared ? listUploads(stored, final, otherFiles) : []
+  const page = { grades, rows, items: itemStatistics(rows), failures: failureGroups(rows), similarities, settings }
+  const uploads = term.hasTermGrade ? listUploads(stored, final, otherFiles) : []
   files.set('index.html', renderClassPage({ ...page, out, term, examined, preparedExams, uploads }))
   return files
 }

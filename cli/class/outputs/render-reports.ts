@@ -1,6 +1,6 @@
 import { findManifest } from '../../grading/lab/manifest.ts'
 import { withExamReviews } from '../exam/release-exams.ts'
-import type { ClassTerms } from '../grades/class-terms.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import type { StoredTerm } from '../term/assignment.ts'
 import type { FinalGrades } from '../term/final-grades.ts'
@@ -26,12 +26,12 @@ type Report = Readonly<Record<string, string>>
 export function renderReports(out: string, stored: StoredTerm, final: FinalGrades): File[] {
   const { grades, assignments, scored } = final
   const term = withExamReviews(final.term, stored, out)
-  if (!term.isDeclared) {
+  if (!term.hasTermGrade) {
     const render = (grade: StudentGrade): Report => labReport(grade, term)
     return [
       ...grades.all.flatMap((grade) => reportFiles(grade, { ...render(grade), json: studentJson(grade) })),
-      ['reports.zip', packReports(grades.all, render, findOwnRoute(grades.all, stored.terms).returns)],
-      labGradebook(grades.all, stored.terms),
+      ['reports.zip', packReports(grades.all, render, findOwnRoute(grades.all, stored.settings).returns)],
+      labGradebook(grades.all, stored.settings),
     ]
   }
   return [
@@ -41,13 +41,13 @@ export function renderReports(out: string, stored: StoredTerm, final: FinalGrade
   ]
 }
 
-function termFiles({ terms }: StoredTerm, { grades, term, assignments }: FinalGrades): File[] {
+function termFiles({ settings }: StoredTerm, { grades, term, assignments }: FinalGrades): File[] {
   const reports = new Map(
     grades.all.map((grade) => [grade.student.id, { html: studentPage(grade, term), md: termReport(grade, term) }]),
   )
   const reportOf = ({ student }: StudentGrade): Report => reports.get(student.id)!
   const totals = gradeTermAsOne(term)
-  const route = findReturnRoute(terms.sheet, totals, assignments, 'term')
+  const route = findReturnRoute(settings.sheet, totals, assignments, 'term')
   return [
     ['gradebook.csv', termGradebookCsv(term)],
     ...grades.all.flatMap((grade) => reportFiles(grade, { ...reportOf(grade), json: studentJson(grade, term) })),
@@ -59,7 +59,7 @@ function labFiles(graded: GradedAssignment, { term, assignments }: FinalGrades):
   const { assignment, grades } = graded
   const render = (grade: StudentGrade): Report => labReport(grade, term, assignment.name)
   return [
-    labGradebook(grades.all, assignment.terms),
+    labGradebook(grades.all, assignment.settings),
     ...assignmentReports(grades.all, render, findLabRoute(graded, assignments).returns),
   ]
 }
@@ -77,7 +77,7 @@ function scoredFiles({ assignment, grades }: GradedScores, { term, assignments }
   ]
 }
 
-function labGradebook(grades: readonly StudentGrade[], { labs }: Pick<ClassTerms, 'labs'>): File {
+function labGradebook(grades: readonly StudentGrade[], { labs }: Pick<ClassSettings, 'labs'>): File {
   const manifests = labs.map((lab) => findManifest(lab))
   return ['gradebook.csv', gradebookCsv(grades, manifests)]
 }

@@ -1,5 +1,5 @@
 /** Decides how a platform returns each report to its student, and to nobody else. */
-import type { ClassTerms } from '../grades/class-terms.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { trailingNumber } from '../roster/cells.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
@@ -23,7 +23,7 @@ export interface ReturnRoute {
  */
 export function findOwnRoute(
   grades: readonly StudentGrade[],
-  { sheet, returns, owners }: Pick<ClassTerms, 'sheet' | 'returns' | 'owners'>,
+  { sheet, returns, owners }: Pick<ClassSettings, 'sheet' | 'returns' | 'owners'>,
 ): ReturnRoute {
   const paths = new Map(returns)
   const ownerIds = new Map(owners)
@@ -46,7 +46,7 @@ export function findOwnRoute(
 
 /** Returns a lab assignment's reports through its own submissions, or through another's if groups share those. */
 export function findLabRoute({ assignment, grades }: GradedAssignment, labs: readonly GradedAssignment[]): ReturnRoute {
-  const own = findOwnRoute(grades.all, assignment.terms)
+  const own = findOwnRoute(grades.all, assignment.settings)
   if (own.unreachable.length === 0) return own
   const other = findReturnRoute(undefined, grades.all, labs, assignment.name)
   return other.via === undefined ? own : other
@@ -70,7 +70,7 @@ export function findReturnRoute(
   const own = sheet === undefined ? [] : recipients.flatMap(({ student }) => worksheetReturn(sheet, student))
   if (own.length > 0) return { returns: own, unreachable: [] }
   for (const { assignment, grades } of labs.toReversed()) {
-    const route = findOwnRoute(grades.all, assignment.terms)
+    const route = findOwnRoute(grades.all, assignment.settings)
     const isShared = route.unreachable.length > 0
     const fromPlatform = route.returns.filter(([id, prefix]) => prefix !== `${studentFileName(id)}/`)
     if (isShared || fromPlatform.length === 0 || grades.all.some(({ student }) => student.group !== '')) continue

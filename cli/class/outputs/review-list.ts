@@ -79,7 +79,7 @@ function renderItem({ student, status, reasons, commands }: ReviewItem): Markup 
 }
 
 /** The points are a placeholder, so that pasting the command can't confirm a zero by accident. */
-function setCommand({ id }: Student, lab: string, folder: string): string {
+export function setCommand({ id }: Pick<Student, 'id'>, lab: string, folder: string): string {
   return `npx peerlab class set ${shellQuote(id)} ${shellQuote(lab)} POINTS --why "reviewed" --out ${shellQuote(folder)}`
 }
 

@@ -36,7 +36,7 @@ export function studentPage(grade: StudentGrade, term: TermResults, assignment?:
   const showsLateDays =
     group === '' && term.assignments.some((each) => each.name === assignment && each.kind === 'labs')
   const content = html`<h1>${name}</h1>
-    ${term.isDeclared && assignment === undefined ? termSummary(own, term) : pointsSummary(grade)}
+    ${term.hasTermGrade && assignment === undefined ? termSummary(own, term) : pointsSummary(grade)}
     ${group === '' ? null : html`<p class="soft">Group ${group}: one submission counts for every member.</p>`}
     ${showsLateDays ? paragraphs(explainLateDays(own, term.rules)) : null} ${sections}`
   return htmlPage(`Grades: ${name}`, studentPageStyle, content)

@@ -26,7 +26,7 @@ export function formatAssignmentGrade({ status, percent, isDropped }: Assignment
 
 /** @param preparedExams The names of the exams whose sheets exist. */
 export function assignmentsSection(term: TermResults, preparedExams: readonly string[] = []): Markup {
-  const { assignments, students, timeZone, isDeclared } = term
+  const { assignments, students, timeZone, hasTermGrade } = term
   const rows = assignments.map(({ name, kind, labs, due, weight }, i) => {
     const percentages = students.flatMap((student) => student.assignments[i]!.percent ?? [])
     const lateCount = students.filter((student) => student.assignments[i]!.penalty > 0).length
@@ -35,7 +35,7 @@ export function assignmentsSection(term: TermResults, preparedExams: readonly st
     const contents = { labs: labs.join(', '), exam: `exam on ${labs.join(', ')}`, imported: 'imported' }[kind]
     return html`<tr>
       <td>
-        ${name} ${isDeclared ? html`<small>${contents}</small>` : null}
+        ${name} ${hasTermGrade ? html`<small>${contents}</small>` : null}
         ${preparedExams.includes(name) ? examLinks(name) : null}
       </td>
       <td>${due === null ? '–' : formatTime(due, timeZone)}</td>
@@ -67,16 +67,16 @@ export function studentsSection(
   term: TermResults,
   similarities: readonly LabSimilarity[],
 ): Markup {
-  const headers = [term.isDeclared ? 'grade so far' : 'points', ...term.assignments.map(({ name }) => name)]
+  const headers = [term.hasTermGrade ? 'grade so far' : 'points', ...term.assignments.map(({ name }) => name)]
   const rows = grades.map((grade, i) => {
     const own = term.students[i]!
     const { id, name, group } = grade.student
-    const remarks = term.isDeclared ? [...describeLateDays(own), ...labeledRemarks(own)] : grade.remarks
+    const remarks = term.hasTermGrade ? [...describeLateDays(own), ...labeledRemarks(own)] : grade.remarks
     const notes = [...remarks, ...describeSimilarity(grade, similarities)]
     return html`<tbody class="student">
       <tr>
         <td><a href="reports/${studentFileName(id)}.html">${id}</a> ${name}${group && ` (group ${group})`}</td>
-        <td class="number"><b>${term.isDeclared ? (formatTermGrade(own) ?? '–') : formatPoints(grade)}</b></td>
+        <td class="number"><b>${term.hasTermGrade ? (formatTermGrade(own) ?? '–') : formatPoints(grade)}</b></td>
         ${numberCells(own.assignments.map(formatAssignmentGrade))}
       </tr>
       <tr>

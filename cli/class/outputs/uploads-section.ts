@@ -15,7 +15,7 @@ export interface Upload {
   readonly route?: ReturnRoute
 }
 
-export function listUploads({ terms }: StoredTerm, final: FinalGrades, paths: readonly string[]): Upload[] {
+export function listUploads({ settings }: StoredTerm, final: FinalGrades, paths: readonly string[]): Upload[] {
   const { term, assignments, scored } = final
   const byDirectory = Map.groupBy(paths, (path) => posix.dirname(path))
   const uploads = term.assignments.map(({ name }): Upload => {
@@ -26,7 +26,7 @@ export function listUploads({ terms }: StoredTerm, final: FinalGrades, paths: re
       : own && findReturnRoute(own.assignment.sheet, own.grades, assignments, name)
     return { title: name, files: byDirectory.get(name) ?? [], ...(route && { route }) }
   })
-  const route = findReturnRoute(terms.sheet, gradeTermAsOne(term), assignments, 'term')
+  const route = findReturnRoute(settings.sheet, gradeTermAsOne(term), assignments, 'term')
   return [...uploads, { title: 'Term grade', files: byDirectory.get('.') ?? [], route }].filter(
     ({ files }) => files.length > 0,
   )

@@ -62,11 +62,11 @@ export function studentWithId(id: string): Student {
 }
 
 /** Without a roster, each submission counts as one student. */
-export function listStudents(terms: {
+export function listStudents(settings: {
   readonly roster: readonly Student[] | null
   readonly submissions: readonly string[]
 }): readonly Student[] {
-  return terms.roster ?? terms.submissions.map((submission) => ({ ...studentWithId(submission), submission }))
+  return settings.roster ?? settings.submissions.map((submission) => ({ ...studentWithId(submission), submission }))
 }
 
 /**

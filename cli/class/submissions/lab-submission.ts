@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import type { Student } from '../roster/student.ts'
 
 /** When a submission was made, and where we got that time from. */
 export interface SubmissionTime {
@@ -44,17 +45,31 @@ export interface LabSubmission {
   readonly writtenAt?: string
   /** The submission time according to the platform, as ISO 8601 in UTC. */
   readonly handedInAt?: string
-  /** The submission time that we recorded when we read the download. It overrides every other time. */
+  /** The submission time according to the download and its roster. It overrides every other time. */
   readonly firstSubmitted?: SubmissionTime
-  /** A hash of the download's path and of everything that the student has in it. */
-  readonly upload?: string
+  /** The students that the submission belongs to, as the last roster that listed them had them. */
+  readonly owners?: readonly Owner[]
+  /** If it has no owners, the IDs of the students that it might belong to. */
+  readonly candidates?: readonly string[]
+  /** Set if the roster names the file to grade, which overrides the files' dates. */
+  readonly isChosen?: true
+  /** The path prefix that makes the platform deliver a feedback file to the student who submitted it. */
+  readonly returnTo?: string | undefined
+  /** The path of the download that it came from. */
+  readonly download?: string | undefined
+  /** A short hash of the submission's code for each lab that was read from that download. */
+  readonly upload?: { readonly [lab: string]: string }
+  /** Set if it comes from the database, because none of the run's downloads has it. */
+  readonly isArchived?: true
   /** Set on an earlier version, whose own `submission` has a suffix. It names the submission that it's a version of. */
   readonly supersededBy?: string
-  /** Identifies the earlier versions of the submission that this version has replaced in the results directory. */
-  readonly replaces?: readonly string[]
+  /** The key of its result in the database. */
+  readonly digest?: string | undefined
   /** The code for the lab's challenge, if the student attempted it. It's not part of {@link contentHash}, so it can't make a lab late. */
   readonly challenge?: Pick<LabSubmission, 'lab' | 'files' | 'trouble' | 'skipped' | 'undecided' | 'writtenAt'>
 }
+
+export type Owner = Pick<Student, 'id' | 'name' | 'email' | 'submission'>
 
 /** Returns a hex SHA-256 hash that covers the files and, if they can't be graded, the reason why. */
 export function contentHash({ files, trouble = '' }: Pick<LabSubmission, 'files' | 'trouble'>): string {
@@ -67,9 +82,23 @@ export function uploadName({ submission, supersededBy }: LabSubmission): string 
   return supersededBy ?? submission
 }
 
-/** Identifies one version of a submission's code, whether or not it's the newest. */
+/** Identifies one version of the code for a lab, whoever submitted it. */
 export function codeKey(work: LabSubmission): string {
-  return JSON.stringify([uploadName(work), work.lab, contentHash(work)])
+  return `${work.lab} ${contentHash(work)}`
+}
+
+/** Identifies a submission's work on a lab. */
+export function workKey({ submission, lab }: Pick<LabSubmission, 'submission' | 'lab'>): string {
+  return JSON.stringify([submission, lab])
+}
+
+/** Returns the `upload` field for all of one submission's work. */
+export function hashUpload(work: readonly Omit<LabSubmission, 'upload'>[]): Record<string, string> {
+  return Object.fromEntries(work.map((each) => [each.lab, each.missing ? '' : contentHash(each).slice(0, 8)]))
+}
+
+export function toOwner({ id, name, email, submission }: Owner): Owner {
+  return { id, name, email, submission }
 }
 
 export function isGradable({ missing, trouble, undecided }: LabSubmission): boolean {

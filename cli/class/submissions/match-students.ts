@@ -71,6 +71,14 @@ export function matchStudents(claims: readonly Claim[], students: readonly Stude
   return { owners, unsure, files }
 }
 
+/** Matches submissions of which we know only the names. */
+export function matchNames(names: readonly string[], students: readonly Student[]): Matches {
+  return matchStudents(
+    names.map((name) => ({ name, owners: [{ identifiers: [[name]] }] })),
+    students,
+  )
+}
+
 /** Whether a student's `submission` cell names this submission or a file in it. */
 export function isChosenBy({ submission }: Student, name: string): boolean {
   return `${pathKey(submission)}/`.startsWith(`${pathKey(name)}/`)

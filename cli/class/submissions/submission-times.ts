@@ -1,9 +1,23 @@
 import { UsageError } from '../../shared/failure.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
+import { findOwnership, indexSubmissions } from '../grades/ownership.ts'
+import { labTimes } from '../grades/upload-times.ts'
+import { listStudents } from '../roster/student.ts'
 import { interpretDate, type DateOptions } from '../roster/timestamps.ts'
 import type { TimeProblem } from '../roster/roster-times.ts'
 import type { Submission } from './find-submissions.ts'
 import type { LabSubmission } from './lab-submission.ts'
+
+/** Records when each piece of work was submitted, because another download's roster has the time of another upload. */
+export function withTimes(
+  work: readonly LabSubmission[],
+  settings: Pick<ClassSettings, 'labs' | 'roster'>,
+): LabSubmission[] {
+  const index = indexSubmissions(work, settings)
+  const findTime = labTimes(work, findOwnership(index, index.submissions, listStudents({ ...settings, ...index })))
+  return work.map((each) => (each.missing === undefined ? { ...each, firstSubmitted: findTime(each) } : each))
+}
 
 /**
  * Adds the time from the platform's file name to a lab submission. If that time is unreadable, the result has no time

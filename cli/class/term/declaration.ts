@@ -1,33 +1,52 @@
+/** A class file, the flags, and the shards of a merge all become a declaration, from which the term is built. */
 import type { Key } from '../../grading/key.ts'
 import type { Revisions } from '../../grading/lab/revisions.ts'
 import type { CliError } from '../../shared/failure.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
-import type { ClassTerms } from '../grades/class-terms.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
 import type { DownloadOptions, ReadDownload } from '../read-download.ts'
-import type { StoredTerm } from './assignment.ts'
-import type { AssignmentUpdate } from './update-term.ts'
+import type { DayOrder } from '../roster/timestamps.ts'
+import type { LabSubmission } from '../submissions/lab-submission.ts'
+import type { AssignmentRules, LabAssignment, StoredTerm, SubmissionIndex } from './assignment.ts'
+import type { ScoredAssignment } from './scored-assignment.ts'
 
-/** What the class file or the flags say about a class, with its rosters and downloads read. */
-export interface Declaration {
+/** What a class is, with its rosters and downloads read. */
+export interface Declaration<Settings = DeclaredSettings> {
   /** The stored class, with the records of renamed assignments and uploads under their new names. */
   readonly earlier: StoredTerm | undefined
-  readonly settings: Pick<
-    ClassTerms,
-    'roster' | 'due' | 'late' | 'sheet' | 'timeZone' | 'asked' | 'classFile' | 'inputs' | 'rules'
-  >
+  readonly settings: Settings
+  readonly assignments: readonly (DeclaredLabs | ScoredAssignment)[]
+  /** Sentences for the instructor. */
+  readonly remarks: readonly string[]
+}
+
+export type DeclaredSettings = Omit<ClassSettings, 'labs' | keyof SubmissionIndex>
+
+export interface DeclaredLabs extends Omit<LabAssignment, 'settings'> {
+  readonly settings: AssignmentRules
+  /** The work in each download, oldest first. */
+  readonly downloads: readonly (readonly LabSubmission[])[]
+  /** Says which stored work is from downloads that are part of the assignment, but aren't read again. Default: none. */
+  readonly isFromEarlierDownload?: (work: LabSubmission) => boolean
+  /** Set if the download is another assignment's, so that it's normal for most of the work to be missing. */
+  readonly isResubmission?: true
+}
+
+/** A declaration, with what `class grade` needs to check it and to grade it. */
+export interface GradingDeclaration extends Declaration<Omit<DeclaredSettings, 'shard' | 'gradedWith'>> {
   readonly key: Key | undefined
-  readonly assignments: readonly AssignmentUpdate[]
+  readonly dateOrder: DayOrder | undefined
   readonly downloads: readonly DeclaredDownload[]
   /** The answers files, by the name of their exam. An exam is listed once one of its files exists. */
   readonly answers: ReadonlyMap<string, readonly AnswersSource[]>
-  /** Sentences for the instructor. */
-  readonly remarks: readonly string[]
 }
 
 export interface DeclaredDownload {
   /** The name of its assignment. */
   readonly assignment: string
   readonly download: ReadDownload
+  /** Starts each line of its summary. */
+  readonly label: string
   /** Adds the place where the download is declared to an error about it. */
   readonly locate: (error: CliError) => CliError
 }

@@ -3,7 +3,7 @@ import { mean, sum } from '@peerlab/engine/measures'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { columns, formatNumber } from '../../shared/format.ts'
-import type { ClassTerms } from '../grades/class-terms.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
 import { formatDuration, formatPercent, measureLateness } from '../grades/lateness.ts'
 import { findOwnership } from '../grades/ownership.ts'
 import { studentDeadline, displayName, listStudents, type Student } from '../roster/student.ts'
@@ -16,7 +16,7 @@ import { describeRules, noRules } from './term-rules.ts'
 
 /** For a dry run, lists the class's rules, and each assignment's deadline, extensions, and late uploads. */
 export function describeSchedule(term: StoredTerm): string[] {
-  const rules = describeRules(term.terms.rules ?? noRules)
+  const rules = describeRules(term.settings.rules ?? noRules)
   const assignments = term.assignments.flatMap((assignment) => {
     const { kind, excused = [] } = assignment
     const excusedLines = excused.length === 0 ? [] : [`  Excused: ${formatNames(excused, excused.length)}`]
@@ -34,22 +34,25 @@ function heading(assignment: Assignment): string {
   return `${name}: ${kind === 'exam' ? 'exam on ' : ''}${labs.join(', ')}, weight ${weight}`
 }
 
-function deadlineLines({ terms }: LabAssignment, { terms: { timeZone, rules }, labSubmissions }: StoredTerm): string[] {
-  const students = listStudents(terms)
-  const { owned } = findOwnership(terms, terms.submissions, students)
-  const work = labSubmissions.filter(({ lab, missing }) => missing === undefined && terms.labs.includes(lab))
+function deadlineLines(
+  { settings }: LabAssignment,
+  { settings: { timeZone, rules }, labSubmissions }: StoredTerm,
+): string[] {
+  const students = listStudents(settings)
+  const { owned } = findOwnership(settings, settings.submissions, students)
+  const work = labSubmissions.filter(({ lab, missing }) => missing === undefined && settings.labs.includes(lab))
   const rows = students.flatMap((student) => {
     const name = safeLine(displayName(student), 60)
-    const deadline = studentDeadline(student, terms.due, timeZone)
+    const deadline = studentDeadline(student, settings.due, timeZone)
     const own = work.filter((each) => owned.get(student.id)?.includes(uploadName(each)))
-    const extension = deadline === terms.due ? [] : [`extension until ${formatTime(deadline!, timeZone)}`]
-    const uploads = describeLateUploads(student, own, { ...terms, timeZone, rules })
+    const extension = deadline === settings.due ? [] : [`extension until ${formatTime(deadline!, timeZone)}`]
+    const uploads = describeLateUploads(student, own, { ...settings, timeZone, rules })
     return [...extension, ...uploads].map((text) => [name, text])
   })
-  const rule = terms.late && formatLateRule(terms.late)
+  const rule = settings.late && formatLateRule(settings.late)
   const penalty = rule === null ? 'no late penalty' : `late penalty ${rule.rate} up to ${rule.max}`
   return [
-    terms.due === null ? '  No deadline' : `  Due ${describeTime(terms.due, timeZone)}, ${penalty}`,
+    settings.due === null ? '  No deadline' : `  Due ${describeTime(settings.due, timeZone)}, ${penalty}`,
     ...(rows.length === 0 ? [] : columns(rows)),
   ]
 }
@@ -57,7 +60,7 @@ function deadlineLines({ terms }: LabAssignment, { terms: { timeZone, rules }, l
 function describeLateUploads(
   student: Student,
   work: readonly LabSubmission[],
-  terms: Pick<ClassTerms, 'due' | 'late' | 'timeZone' | 'rules'>,
+  settings: Pick<ClassSettings, 'due' | 'late' | 'timeZone' | 'rules'>,
 ): string[] {
   const uploads = work.map(({ lab, firstSubmitted }) => ({
     lab,
@@ -66,11 +69,11 @@ function describeLateUploads(
   }))
   const lines = new Set<string>()
   for (const { lab, at, from } of uploads) {
-    const { late, penalty } = measureLateness(student, { at, from }, terms)
+    const { late, penalty } = measureLateness(student, { at, from }, settings)
     if (late === 0) continue
     const verb = uploads.some((other) => other.lab === lab && other.at < at) ? 'resubmitted' : 'submitted'
-    const when = `${formatTime(at, terms.timeZone)}${from === 'files' ? ' (file date)' : ''}`
-    const condition = penalty > 0 && (terms.rules?.freeDays ?? 0) > 0 ? ' before late days' : ''
+    const when = `${formatTime(at, settings.timeZone)}${from === 'files' ? ' (file date)' : ''}`
+    const condition = penalty > 0 && (settings.rules?.freeDays ?? 0) > 0 ? ' before late days' : ''
     lines.add(`${verb} ${when}, ${formatDuration(late)} late, ${formatPercent(penalty)} penalty${condition}`)
   }
   return [...lines]

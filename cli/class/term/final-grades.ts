@@ -1,6 +1,5 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
-import { roundToHundredths } from '../grades/points.ts'
 import type { Review } from '../grades/reviews.ts'
 import type { LabGrade, ManualGrade } from '../grades/student-grade.ts'
 import type { PlatformExport, UncountedEntry } from '../outputs/platform-export.ts'
@@ -35,7 +34,7 @@ export interface FinalGrades {
 export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], platform: PlatformExport): FinalGrades {
   const edited = withPlatformEdits(stored, platform)
   const final = gradeTerm(edited, report, platform)
-  if (final.term.isDeclared) platform.addTerm(stored.terms.sheet, final.term)
+  if (final.term.hasTermGrade) platform.addTerm(stored.settings.sheet, final.term, stored.history.letterScales)
   const automatic = gradeTerm({ ...stored, manualGrades: [] }, report)
   const previous = new Map(stored.history.students)
   const reviews = mergeReviews([
@@ -89,19 +88,20 @@ function excuses({ kind, name, labs, excused }: Assignment, { student, lab }: Re
   return kind === 'labs' ? labs.includes(lab) : name === lab
 }
 
-/** With a class file, each assignment has its own sheet for the platform. With flags, all labs share the last run's. */
+/** The class's sheet for the platform takes the term grade. If there's none, it takes all the labs instead. */
 function gradeTerm(
   stored: StoredTerm,
   report: GradeInputs['report'],
   platform?: PlatformExport,
 ): Omit<FinalGrades, 'scored'> {
-  const settle: SettleGrade = ({ name, terms }, grade) => platform?.preview(terms.sheet, grade, name) ?? grade
+  const settle: SettleGrade = ({ settings }, grade) => platform?.preview(settings.sheet, grade) ?? grade
+  const { hasTermGrade } = stored.settings
   const assignments = gradeAssignments(stored, report, settle).map(({ assignment, grades }) => {
-    const sheet = stored.terms.classFile === undefined ? undefined : assignment.terms.sheet
+    const sheet = hasTermGrade ? assignment.settings.sheet : undefined
     return { assignment, grades: platform?.add(sheet, grades, assignment.name, assignment.excused) ?? grades }
   })
   const combined = combineGrades(stored, assignments)
-  const sharedSheet = stored.terms.classFile === undefined ? stored.terms.sheet : undefined
+  const sharedSheet = hasTermGrade ? undefined : stored.settings.sheet
   const grades = platform?.add(sharedSheet, combined) ?? combined
   const term = weighGrades(stored, grades.all, assignments)
   const rows = grades.all.map(({ student, score, parts }, i): GradeRow => {
@@ -110,7 +110,7 @@ function gradeTerm(
     const scored = own
       .filter((_, column) => term.assignments[column]!.kind !== 'labs')
       .map((each) => toLabGrade(each, manualGrades))
-    return { student, score: term.isDeclared ? grade : score, parts: [...parts, ...scored] }
+    return { student, score: term.hasTermGrade ? grade : score, parts: [...parts, ...scored] }
   })
   return { assignments, grades, term, rows }
 }
@@ -120,7 +120,7 @@ function toLabGrade({ name, score, max }: AssignmentGrade, manualGrades: readonl
   return {
     lab: name,
     points: score,
-    score: score === null ? null : roundToHundredths(score),
+    score,
     max,
     isGraded: score !== null,
     byHand: manualGrades.find(({ lab }) => lab === name),

@@ -4,17 +4,17 @@ import { exitCodes } from '../../shared/failure.ts'
 import { printableSheets } from '../exam/exam-files.ts'
 import { examPaths } from '../exam/exam-paths.ts'
 import { FrozenSheets } from '../exam/frozen-sheets.ts'
-import { gradeExam, toScores } from '../exam/grade-exam.ts'
+import { findAnswered, gradeExam, toScores } from '../exam/grade-exam.ts'
 import type { Candidate } from '../exam/make-sheet.ts'
 import { prepareExam } from '../exam/prepare-exam.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
 import { warnAboutAbsences } from '../exam/release-exams.ts'
 import { findBetterSheets } from '../exam/wrong-sheets.ts'
 import type { ClassState } from '../history/state.ts'
-import { storedGrades } from '../history/stored-class.ts'
 import type { GradingPlan } from '../plan-grading.ts'
 import { listStudents } from '../roster/student.ts'
 import { labAssignments, scoredAssignments, type Assignment, type StoredTerm } from './assignment.ts'
+import { gradeLabs } from './lab-grades.ts'
 import type { ScoredAssignment } from './scored-assignment.ts'
 
 /**
@@ -46,7 +46,7 @@ export async function holdExams(
     const { notes: own, problems, ...outcome } = scoreExam(exam, plan, answers)
     const scored = { ...exam, ...outcome }
     graded.set(exam, scored)
-    notes.push(...own, ...problems, ...warnAboutAbsences(scored, listStudents(term.terms), term.manualGrades))
+    notes.push(...own, ...problems, ...warnAboutAbsences(scored, listStudents(term.settings), term.manualGrades))
     if (problems.length > 0) process.exitCode ??= exitCodes.checksFailed
   }
   if (graded.size > 0) state.store({ ...term, assignments: term.assignments.map((each) => graded.get(each) ?? each) })
@@ -66,7 +66,7 @@ function scoreExam(
 ): ExamOutcome {
   const { name, labs, sheets, max } = exam
   const location = { out, name, sheets }
-  const students = listStudents(term.terms)
+  const students = listStudents(term.settings)
   const refuse = (...problems: string[]): ExamOutcome => ({ scores: null, notes: [], problems })
   for (const source of answers) {
     const betterSheets = findBetterSheets(location, students, source)
@@ -81,7 +81,7 @@ function scoreExam(
   }
   const results = gradeExam(location, students, answers)
   const hasSheets = printableSheets(location, students).length > 0
-  if (results.scores.size + results.problems.length === 0) {
+  if (results.problems.length === 0 && findAnswered(students, answers).size === 0) {
     const note = `${name}: To print the sheets, open ${join(out, examPaths(name).sheets)}`
     if (hasSheets) return { scores: null, notes: [note], problems: [] }
     return refuse(
@@ -107,16 +107,16 @@ function scoreExam(
 function findAwaited({ labs }: ScoredAssignment, term: StoredTerm): string[] {
   const declared = labAssignments(term).filter(({ isOmitted }) => isOmitted !== true)
   const names = labs
-    .filter((lab) => !term.terms.labs.includes(lab))
+    .filter((lab) => !term.settings.labs.includes(lab))
     .map((lab) => declared.find((each) => each.labs.includes(lab))?.name ?? `an assignment with ${lab}`)
   return [...new Set(names)]
 }
 
 function findCandidates({ labs }: ScoredAssignment, term: StoredTerm, state: ClassState): Candidate[] {
   const examined = term.labSubmissions.filter(({ lab, missing }) => labs.includes(lab) && missing === undefined)
-  return storedGrades(state, term).all.map(({ student, sources }) => ({
+  return gradeLabs(term, (digest) => state.result(digest)).all.map(({ student, sources }) => ({
     student,
     labs,
-    work: examined.filter(({ submission, lab }) => sources[term.terms.labs.indexOf(lab)] === submission),
+    work: examined.filter(({ submission, lab }) => sources[term.settings.labs.indexOf(lab)] === submission),
   }))
 }

@@ -1,12 +1,14 @@
 import { sum } from '@peerlab/engine/measures'
 import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
+import type { LabReport } from '../../grading/report.ts'
+import type { ClassSettings } from '../grades/class-settings.ts'
 import { computeGrades, type ClassGrades, type GradeInputs } from '../grades/compute-grades.ts'
+import { listUnidentified } from '../grades/pending-grades.ts'
 import { meanPenalty, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
-import type { StoredClass } from '../history/history.ts'
 import { listStudents, type Student } from '../roster/student.ts'
-import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
-import { activeAssignments, assignmentView, type LabAssignment, type StoredTerm } from './assignment.ts'
+import { uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
+import { activeAssignments, type LabAssignment, type StoredTerm } from './assignment.ts'
 import { spendLateDays, type SettleGrade } from './spend-late-days.ts'
 import { noRules } from './term-rules.ts'
 
@@ -18,11 +20,33 @@ export interface GradedAssignment {
 
 /** Returns the stored work that counts toward grades, including earlier versions. */
 export function countedLabSubmissions({
-  terms,
+  settings,
   labSubmissions,
-}: Pick<StoredClass, 'terms' | 'labSubmissions'>): LabSubmission[] {
-  const submissions = new Set(terms.submissions)
-  return labSubmissions.filter((work) => submissions.has(uploadName(work)) && terms.labs.includes(work.lab))
+}: {
+  readonly settings: Pick<ClassSettings, 'labs' | 'submissions'>
+  readonly labSubmissions: readonly LabSubmission[]
+}): LabSubmission[] {
+  const submissions = new Set(settings.submissions)
+  return labSubmissions.filter((work) => submissions.has(uploadName(work)) && settings.labs.includes(work.lab))
+}
+
+/** Looks up a grading result by its digest. */
+export type FindResult = (digest: string | undefined) => LabReport | undefined
+
+/** Returns a function that finds the report on a submission's work, and looks each one up only once. */
+export function reportFinder({ labSubmissions }: StoredTerm, findResult: FindResult): GradeInputs['report'] {
+  const digests = new Map(labSubmissions.map((work) => [workKey(work), work.digest]))
+  const reports = new Map<string | undefined, LabReport | undefined>()
+  return (submission, lab) => {
+    const digest = digests.get(workKey({ submission, lab }))
+    if (!reports.has(digest)) reports.set(digest, findResult(digest))
+    return reports.get(digest)
+  }
+}
+
+/** Returns the grades for all labs, without those that the instructor entered on the platform. */
+export function gradeLabs(term: StoredTerm, findResult: FindResult): ClassGrades {
+  return combineGrades(term, gradeAssignments(term, reportFinder(term, findResult)))
 }
 
 /** Computes the grades of each lab assignment. Only the late days that it gets depend on the other assignments. */
@@ -31,27 +55,40 @@ export function gradeAssignments(
   report: GradeInputs['report'],
   settle: SettleGrade = (_, grade) => grade,
 ): GradedAssignment[] {
-  const { rules = noRules } = term.terms
+  const { rules = noRules } = term.settings
   const inputs = listInputs(term, report)
   const findLateDays = rules.freeDays === 0 ? undefined : spendLateDays(term, { rules, inputs, settle })
   return [...inputs].map(([assignment, own]) => {
     const grades = computeGrades(own, (student) => findLateDays?.(assignment, student))
-    const isSettled = assignment.terms.anyway === true && term.terms.anyway !== true
+    const isSettled = assignment.settings.anyway === true && term.settings.anyway !== true
     return { assignment, grades: isSettled ? withoutQuestions(grades) : grades }
   })
 }
 
+/** A grade that's missing in one assignment would move the student's late days, so all their labs have to wait. */
+export function findUnidentified(term: StoredTerm): string[] {
+  return [term, ...activeAssignments(term)].flatMap(({ settings }) => listUnidentified(settings.roster))
+}
+
 function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAssignment, GradeInputs> {
   const assignments = activeAssignments(term)
-  const manifests = readManifestsFor(assignments.flatMap(({ terms }) => terms.labs))
+  const manifests = readManifestsFor(assignments.flatMap(({ settings }) => settings.labs))
   const maxima = new Map(manifests.map((manifest) => [manifest.id, maxPoints(manifest)]))
   const submitters = countedLabSubmissions(term).map(uploadName)
-  const shared = { submitters, report, findMaxPoints: (lab: string): number => maxima.get(lab) ?? 0 }
+  const { asOf, timeZone } = term.settings
+  const shared = {
+    submitters,
+    report,
+    manualGrades: term.manualGrades,
+    unidentified: findUnidentified(term),
+    exports: new Map(term.history.students),
+    findMaxPoints: (lab: string): number => maxima.get(lab) ?? 0,
+  }
   return new Map(
     assignments.map((assignment) => {
-      const view = assignmentView(term, assignment)
-      const labSubmissions = countedLabSubmissions(view)
-      return [assignment, { ...view, ...shared, labSubmissions, excused: assignment.excused }]
+      const settings = { ...assignment.settings, timeZone, ...(asOf !== undefined && { asOf }) }
+      const labSubmissions = countedLabSubmissions({ ...term, settings })
+      return [assignment, { ...shared, settings, labSubmissions, excused: assignment.excused }]
     }),
   )
 }
@@ -62,10 +99,10 @@ function withoutQuestions(grades: ClassGrades): ClassGrades {
 }
 
 /** Adds up the lab assignments, with the labs in course order. */
-export function combineGrades({ terms }: StoredTerm, graded: readonly GradedAssignment[]): ClassGrades {
+export function combineGrades({ settings }: StoredTerm, graded: readonly GradedAssignment[]): ClassGrades {
   const all = graded.map(({ grades }) => grades)
   if (all.length === 1) return all[0]!
-  const students = terms.roster ?? all[0]?.all.map(({ student }) => student) ?? listStudents(terms)
+  const students = settings.roster ?? all[0]?.all.map(({ student }) => student) ?? listStudents(settings)
   const combined = students.map((student, i) => {
     const own = graded.map(({ assignment, grades }) => withLabeledRemarks(grades.all[i]!, assignment))
     return combineStudent(student, own)

@@ -21,9 +21,9 @@ interface SingleScore extends ScoredOutcome {
 }
 
 /** Returns every student's grade, in the order of the roster. */
-export function gradeScored(assignment: ScoredAssignment, { terms, manualGrades }: StoredTerm): StudentGrade[] {
+export function gradeScored(assignment: ScoredAssignment, { settings, manualGrades }: StoredTerm): StudentGrade[] {
   const { name, max, excused = [] } = assignment
-  return listStudents(terms).map((student) => {
+  return listStudents(settings).map((student) => {
     const outcome = excused.includes(student.id)
       ? { score: null, remarks: ['excused'] }
       : scoredOutcome(assignment, student, manualGrades)

@@ -1,13 +1,13 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import { formatNumber } from '../../shared/format.ts'
 import { unidentifiedRemark } from '../grades/pending-grades.ts'
-import type { ManualGrade } from '../grades/student-grade.ts'
+import { hasLostScale, onScale, type ManualGrade } from '../grades/student-grade.ts'
 import type { Student } from '../roster/student.ts'
 import type { ScoredAssignment, ScoredOutcome } from './scored-assignment.ts'
 
 /** Returns a student's score in an exam or an imported assignment, after manual grades and edits on the platform. */
 export function scoredOutcome(
-  { name, scores, conflicts = [], platformEdits }: ScoredAssignment,
+  { name, max, scores, conflicts = [], platformEdits }: ScoredAssignment,
   { id, mightBe }: Student,
   manualGrades: readonly ManualGrade[],
 ): ScoredOutcome {
@@ -15,8 +15,9 @@ export function scoredOutcome(
   if (edit !== undefined) return edit
   const manual = manualGrades.find(({ student, lab }) => student === id && lab === name)
   if (manual !== undefined) {
-    const remark = `manual grade of ${formatNumber(manual.points)} points: ${safeLine(manual.why, 500)}`
-    return { score: manual.points, remarks: [remark] }
+    if (hasLostScale(manual)) return { score: null, remarks: ['no grade yet: the instructor has to set it again'] }
+    const { points, why } = onScale(manual, max)
+    return { score: points, remarks: [`manual grade of ${formatNumber(points)} points: ${safeLine(why, 500)}`] }
   }
   if (mightBe !== undefined) return { score: null, remarks: [unidentifiedRemark] }
   if (conflicts.some(({ student }) => student === id))

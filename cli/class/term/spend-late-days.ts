@@ -32,7 +32,7 @@ export function spendLateDays(term: StoredTerm, { rules, inputs, settle }: Spend
     return grades.map((grade) => toPercent(sumScores(settle(assignment, grade)), grade.max))
   }
   const plans = new Map<string, { readonly graded: readonly Candidate[]; readonly choice: Choice }>()
-  for (const student of term.terms.roster ?? []) {
+  for (const student of term.settings.roster ?? []) {
     const all = term.assignments.map((assignment) => {
       const { name, weight = 0, excused = [] } = assignment
       const percents = listPercents(assignment, student).filter((percent) => percent !== null)

@@ -5,8 +5,8 @@ import type { TermRules } from './term-rules.ts'
 
 /** Every assignment of a class, and every student's weighted grade so far. */
 export interface TermResults {
-  /** Whether a class file declares the assignments. If not, each is named after its labs and weighted by its points. */
-  readonly isDeclared: boolean
+  /** Whether the assignments have weights of their own. If not, each is named after its labs and weighted by its points. */
+  readonly hasTermGrade: boolean
   /** The IANA time zone to show times in. */
   readonly timeZone: string
   readonly rules: TermRules

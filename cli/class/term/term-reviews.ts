@@ -1,6 +1,7 @@
 /** Finds the grades that went down, that are lower than the student's work earns, or that differ within a group. */
 import { formatCount, formatNumber } from '../../shared/format.ts'
 import { latePolicyFor } from '../grades/lateness.ts'
+import { isSameScore } from '../grades/points.ts'
 import type { Review } from '../grades/reviews.ts'
 import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
 import type { StudentHistory } from '../history/history.ts'
@@ -25,14 +26,16 @@ type Decreases = Pick<StudentHistory, 'loweredFrom' | 'lateDays' | 'formerLateDa
  * changes again or is set manually, so that repeating a command doesn't take it off the list.
  */
 export function findDecreases({ parts }: GradeRow, before: StudentHistory | undefined): Decreases {
-  const isRepeat = parts.every(({ lab, score }) => before?.labScores[lab] === score)
+  const isRepeat = parts.every(
+    ({ lab, score }) => before?.labScores[lab] !== undefined && isSameScore(before.labScores[lab], score),
+  )
   const loweredFrom: Record<string, number> = {}
   for (const { lab, score, byHand } of parts) {
     const last = before?.labScores[lab]
     // A grade can be withheld for a while, and then come back lower.
     const remembered = last === null || (isRepeat && byHand === undefined) ? before?.loweredFrom?.[lab] : undefined
     const previous = remembered ?? last ?? 0
-    if ((score ?? 0) < previous) loweredFrom[lab] = previous
+    if ((score ?? 0) < previous && !isSameScore(score, previous)) loweredFrom[lab] = previous
   }
   const spent = parts.flatMap(({ lab, lateDays }) => (lateDays === undefined ? [] : [[lab, lateDays] as const]))
   const formerLateDays = isRepeat ? before?.formerLateDays : before?.lateDays
@@ -85,7 +88,7 @@ export function reviewOverrides({ student, parts }: GradeRow, automatic: GradeRo
   return parts.flatMap((part) => {
     const automaticPart = automatic.parts.find(({ lab }) => lab === part.lab)
     const earned = automaticPart?.score ?? 0
-    if (part.score === null || part.score >= earned) return []
+    if (part.score === null || part.score > earned || isSameScore(part.score, earned)) return []
     // A manual grade elsewhere can draw a late day away from this lab, which only helps the student.
     if (!isSetByHand(part) && (automaticPart?.lateDays ?? 0) > (part.lateDays ?? 0)) return []
     return review(student, part, `the grade was set by hand, but the stored work earns ${formatNumber(earned)} points`)
@@ -118,11 +121,11 @@ interface MemberGrade {
   readonly deadline: number
 }
 
-export function reviewGroups({ assignment: { terms }, grades }: GradedAssignment): Review[] {
+export function reviewGroups({ assignment: { settings }, grades }: GradedAssignment): Review[] {
   const all = grades.all
     .filter(({ student }) => student.group !== '')
     .flatMap(({ student, parts }) => {
-      const deadline = latePolicyFor(student, terms).deadline ?? 0
+      const deadline = latePolicyFor(student, settings).deadline ?? 0
       return parts.filter(({ score }) => score !== null).map((part): MemberGrade => ({ student, part, deadline }))
     })
   const groups = Map.groupBy(all, ({ student, part }) => JSON.stringify([student.group, part.lab]))

@@ -26,7 +26,7 @@ export const maxFreeDays = 99
 export const noRules: TermRules = { freeDays: 0, dropLowest: [], letters: [] }
 
 /** @param grade rounded as it's shown, so that the letter never disagrees with it */
-export function letterFor(grade: number | null, { letters }: TermRules): string | null {
+export function letterFor(grade: number | null, { letters }: Pick<TermRules, 'letters'>): string | null {
   if (grade === null || letters.length === 0) return null
   // A grade that was entered on the platform can be negative.
   return (letters.find(({ from }) => grade >= from) ?? letters.at(-1)!).letter

@@ -3,9 +3,9 @@ import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
 import { roundToHundredths, toPercent, totalPoints } from '../grades/points.ts'
 import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
 import { studentDeadline, type Student } from '../roster/student.ts'
-import type { Assignment, LabAssignment, StoredTerm } from './assignment.ts'
+import { scoredAssignments, type Assignment, type LabAssignment, type StoredTerm } from './assignment.ts'
 import { bestChoice } from './best-choice.ts'
-import type { GradedAssignment } from './lab-grades.ts'
+import { findUnidentified, type GradedAssignment } from './lab-grades.ts'
 import { scoredOutcome } from './scored-outcome.ts'
 import type { AssignmentGrade, AssignmentSummary, DropSet, TermGrade, TermResults } from './term-results.ts'
 import { letterFor, noRules, type TermRules } from './term-rules.ts'
@@ -21,7 +21,7 @@ export function weighGrades(
   students: readonly StudentGrade[],
   graded: readonly GradedAssignment[],
 ): TermResults {
-  const { timeZone = 'UTC', rules = noRules } = term.terms
+  const { timeZone = 'UTC', rules = noRules } = term.settings
   const shown = term.assignments.filter((assignment) => assignment.kind !== 'labs' || assignment.isOmitted !== true)
   const columns = shown.map((assignment) => {
     const labGrades = graded.find((each) => each.assignment === assignment)?.grades.all
@@ -36,14 +36,20 @@ export function weighGrades(
     return { summary: summarize(assignment, max), grades }
   })
   const assignments = columns.map(({ summary }) => summary)
+  const unidentified = findUnidentified(term)
+  const hasUnclearAssignment = scoredAssignments(term).some(({ mightBe }) => mightBe !== undefined)
   return {
-    isDeclared: term.terms.classFile !== undefined,
+    hasTermGrade: term.settings.hasTermGrade === true,
     timeZone,
     rules,
     assignments,
     students: students.map(({ student }, i) => {
       const row = columns.map(({ grades }) => grades[i]!)
-      return weigh(student, row, assignments, rules)
+      const weighed = weigh(student, row, assignments, rules)
+      // Leaving out the grades that wait for an answer about a rename would change the term grade.
+      return hasUnclearAssignment || unidentified.includes(student.id)
+        ? { ...weighed, grade: null, letter: null }
+        : weighed
     }),
   }
 }
@@ -71,7 +77,7 @@ function withStatus(
 function summarize(assignment: Assignment, max: number): AssignmentSummary {
   const { name, kind, labs, weight = max } = assignment
   if (kind !== 'labs') return { name, kind, labs, weight, due: null, late: null, isGraded: assignment.scores !== null }
-  const { due, late, labs: counted } = assignment.terms
+  const { due, late, labs: counted } = assignment.settings
   const isGraded = counted.length > 0
   return { name, kind, labs: isGraded ? counted : labs, weight, due, late, isGraded }
 }
@@ -82,15 +88,15 @@ function sumLabs(parts: readonly LabGrade[], { labs }: LabAssignment): number | 
 }
 
 function labOutcome(
-  { terms }: LabAssignment,
+  { settings }: LabAssignment,
   student: Student,
   grade: StudentGrade | undefined,
   timeZone: string,
 ): Omit<Outcome, 'score'> {
-  const row = grade?.student ?? terms.roster?.find(({ id }) => id === student.id) ?? student
+  const row = grade?.student ?? settings.roster?.find(({ id }) => id === student.id) ?? student
   const { handedIn = null, penalty = 0, remarks = [] } = grade ?? {}
   const lateDays = grade?.parts[0]?.lateDays ?? 0
-  return { deadline: studentDeadline(row, terms.due, timeZone), lateDays, submittedAt: handedIn, penalty, remarks }
+  return { deadline: studentDeadline(row, settings.due, timeZone), lateDays, submittedAt: handedIn, penalty, remarks }
 }
 
 function weigh(

@@ -44,11 +44,12 @@ test('only a class that was graded before the measurements existed earns the cau
   await gradeClass(context, await planGrading(request))
   const state = ClassState.open(join(request.out, stateFile))
   onTestFinished(() => state.close())
-  const score = () => state.result('s1', '16g-on-call').report.score
+  const score = () => state.result(state.read().labSubmissions[0].digest).score
   expect(score()).toBe(0)
 
   // Earlier releases stored no revisions.
-  state.terms = { ...state.terms, revisions: undefined }
+  const term = state.read()
+  state.store({ ...term, settings: { ...term.settings, revisions: undefined } })
   await regradeClass(context, { folder: request.out, task: 'cause' })
   expect(score()).toBe(20)
   await gradeClass(context, await planGrading(request))

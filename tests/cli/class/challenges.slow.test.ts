@@ -23,7 +23,7 @@ test("a challenge file is graded with its parent lab, and isn't mistaken for ano
     'bob/03-gossip/gossip.ts': 'export class Gossip {}',
   }
   const { term, labSubmissions } = await planGrading(writeClass(dir, files))
-  const { labs } = term.terms
+  const { labs } = term.settings
   const [ann, bob] = labSubmissions
   expect(labs).toEqual(['03-gossip'])
   expect(labSubmissions.map(({ challenge }) => challenge?.files[0]?.path)).toEqual(['broadcast.ts', undefined])
@@ -86,12 +86,12 @@ describe('a challenge that is uploaded separately from its lab', () => {
 test.each([
   ['an existing class', { revisions: { '17-full-node': 2 } }, 1],
   ['a new class', undefined, 2],
-])('%s is graded with its own revision of the sync challenge', async (_, terms, revision) => {
+])('%s is graded with its own revision of the sync challenge', async (_, settings, revision) => {
   const grade = vi.spyOn(Grader.prototype, 'grade').mockResolvedValue({ tasks: [] })
   onTestFinished(() => grade.mockRestore())
   const challenge = { lab: '17-full-node-challenge', files: [] }
   await new SandboxedGrader(undefined).grade({
-    manifest: atRevision(findManifest('17-full-node'), revisionsOf(terms)),
+    manifest: atRevision(findManifest('17-full-node'), revisionsOf(settings)),
     labSubmission: { submission: 'ann', lab: '17-full-node', files: [], challenge },
   })
   expect(grade.mock.lastCall![0]).toMatchObject({ id: challenge.lab, revision })

@@ -19,7 +19,10 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'peerlab-class-test-'))
   for (const [i, name] of names.entries()) {
     const text = ['deliver', 'spread', 'once', 'ttl', 'fanout', 'repair'].slice(0, i).join(' ')
-    writeFiles(at('submissions'), { [`${name}/03-gossip/gossip.ts`]: text, [`${name}/00-hello/hello.ts`]: 'answer' })
+    writeFiles(at('submissions'), {
+      [`${name}/03-gossip/gossip.ts`]: text,
+      [`${name}/00-hello/hello.ts`]: `answer ${i}`,
+    })
   }
 })
 
@@ -83,6 +86,13 @@ describe('class grade', () => {
     // Bob's earlier version is regraded too.
     expect((await grade('out', { key: at('key') })).grader.graded).toHaveLength(2 * names.length + 1)
     expect((await grade('out', { key: at('key') })).grader.graded).toEqual([])
+  })
+
+  it('grades the same code only once, whoever submits it', async () => {
+    writeFiles(at('submissions'), { 'bob/03-gossip/gossip.ts': 'repair', 'cem/03-gossip/gossip.ts': 'repair' })
+    expect((await grade('out')).grader.graded).toHaveLength(2 * names.length - 1)
+    writeFiles(at('submissions'), { 'dan/03-gossip/gossip.ts': 'repair' })
+    expect((await grade('out')).grader.graded).toEqual([])
   })
 
   it("keeps a student's grade and report when their submission is no longer in the directory", async () => {

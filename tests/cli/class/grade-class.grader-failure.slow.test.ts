@@ -9,7 +9,7 @@ import { planGrading } from '../../../cli/class/plan-grading.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
-import { keywordGrader, captureOutput, reportOf, writeFiles } from '../support/class.ts'
+import { captureOutput, writeFiles } from '../support/class.ts'
 
 const hello = findManifest('00-hello')
 const originalTmpdir = process.env['TMPDIR']
@@ -74,13 +74,4 @@ test('assigns no grades if the grader cannot run, and retries every submission o
   else process.env['TMPDIR'] = previousTmpdir
   await grade()
   expect(results()).toEqual({ b: 'passed', c: 'passed' })
-})
-
-test('regrades the zeros that earlier releases stored after a grader failure', async () => {
-  const message = 'the grader could not judge it: The service is no longer running. This is no fault of the submission'
-  const verdicts = hello.tasks.map(({ id }) => ({ task: id, status: 'missing', message }) as const)
-  await grade({ grade: async () => reportOf(hello, verdicts), close: async () => undefined })
-  const grader = keywordGrader()
-  await grade(grader)
-  expect(grader.graded).toEqual(['b', 'c'])
 })

@@ -1,10 +1,10 @@
 /** Tests the output, exit codes, and input validation of the class commands. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { Lock } from '../../../cli/shared/batch/lock.ts'
-import type { ClassTerms } from '../../../cli/class/grades/class-terms.ts'
+import type { ClassSettings } from '../../../cli/class/grades/class-settings.ts'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { SandboxedGrader, type SubmissionGrader } from '../../../cli/class/submission-grader.ts'
 import { mergeClasses } from '../../../cli/class/merge-classes.ts'
@@ -12,13 +12,14 @@ import { parseLabList } from '../../../cli/class/parse-options.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { regradeClass } from '../../../cli/class/regrade-class.ts'
 import { setManualGrade } from '../../../cli/class/set-grade.ts'
-import { ClassState, stateFile } from '../../../cli/class/history/state.ts'
+import { readStoredClass, stateFile } from '../../../cli/class/history/state.ts'
 import type { Context } from '../../../cli/shared/context.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
 import type { TaskVerdict } from '../../../cli/grading/report.ts'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { filesOf, gossip, keywordGrader, captureOutput, reportOf } from '../support/class.ts'
-import { labSubmissionOf, formatError, range, errorTextOf, studentOf, termsOf } from '../support/class-data.ts'
+import { writeOldClass } from '../support/old-class.ts'
+import { labSubmissionOf, formatError, range, errorTextOf, studentOf } from '../support/class-data.ts'
 import { withOverrides, writeClass, type OptionOverrides } from '../support/graded-class.ts'
 
 let folder: string
@@ -47,21 +48,14 @@ async function run(command: (context: Context) => unknown) {
 /** Stores a class without running the grader. `results` maps each submission to the status of its first task. */
 function storeClass(
   name: string,
-  terms: Partial<ClassTerms> | undefined,
+  settings: Partial<ClassSettings> | undefined,
   results: { [name: string]: TaskVerdict['status'] } = {},
 ): string {
-  mkdirSync(at(name), { recursive: true })
-  const state = ClassState.open(at(name, stateFile), { create: true })
-  if (terms !== undefined) state.terms = termsOf({ submissions: Object.keys(results), ...terms })
-  state.setLabSubmissions(Object.keys(results).map((submission) => labSubmissionOf(submission)))
-  state.setResults(
-    Object.entries(results).map(([submission, status]) => ({
-      submission,
-      digest: '',
-      report: reportOf(gossip, [{ task: 'deliver', status }]),
-    })),
-  )
-  state.close()
+  const work = Object.entries(results).map(([submission, status]) => ({
+    ...labSubmissionOf(submission),
+    report: reportOf(gossip, [{ task: 'deliver', status }]),
+  }))
+  writeOldClass(at(name), settings, work)
   return at(name)
 }
 
@@ -156,13 +150,13 @@ describe('class grade', () => {
       return planGrading(withOverrides(request, { late: '1%/day', dryRun: true, out: undefined, ...changes }))
     }
     expect(await plan('2026-11-30', { jobs: '7' })).toMatchObject({
-      term: { terms: { due: null } },
+      term: { settings: { due: null } },
       jobs: 7,
       dryRun: true,
     })
     await expect(plan('3', {})).rejects.toThrow('--late requires --due')
     const due = { due: '04/12/2026 10:00', dateOrder: 'month_first', timeZone: 'Asia/Tokyo' }
-    expect((await plan('3', due)).term.terms.due).toBe(Date.UTC(2026, 3, 12, 1))
+    expect((await plan('3', due)).term.settings.due).toBe(Date.UTC(2026, 3, 12, 1))
     expect(parseLabList(' gossip , hello').map(({ id }) => id)).toEqual(['00-hello', '03-gossip'])
   })
 })
@@ -205,7 +199,7 @@ describe('class regrade', () => {
     expect((await regrade({})).out.replace(/^ +| +(?= )/gm, '').split('\n')).toEqual([
       '03-gossip/deliver: 1 of 4 submissions passed (previously 2).',
       ...['submission before after', 'ann crashed, 0 failed, 0', 'cem passed, 10 failed, 0'],
-      ...[`2 results changed. For the full list, see ${file}`, ''],
+      ...[`2 results changed. For the full list, see ${file}`, 'Grades that changed:', 'cem: 10 → 0', ''],
     ])
     expect(readFileSync(file, 'utf8').match(/-?\d+(?=\r)/g)).toEqual(['0', '0', '-10', '0'])
     expect((await regrade({})).out).toMatch(/^.*: 1 of 4 submissions passed .*\nNo results changed\./)
@@ -266,22 +260,17 @@ describe('class merge', () => {
   })
 
   it('the merged class is saved without a shard number, and --anyway still applies to its unmatched submissions', async () => {
-    const terms = { shard: '1/2', roster: [studentOf('bob')], anyway: true }
-    const { out, err, code } = await merge([storeClass('a', terms, { stranger: 'passed' })], at('marks'))
+    const settings = { shard: '1/2', roster: [studentOf('bob')], anyway: true }
+    const { out, err, code } = await merge([storeClass('a', settings, { stranger: 'passed' })], at('marks'))
     expect(out).toBe(`Merged 1 lab submission from 1 shard. To see the results, open ${at('marks', 'index.html')}\n`)
     expect(err).toContain('"stranger" might belong to this student')
     expect(code).toBeUndefined()
-    const state = ClassState.open(at('marks', stateFile))
-    expect(state.terms).toEqual(
-      termsOf({
-        ...terms,
-        revisions: Object.fromEntries(readManifests().flatMap(({ id, revision }) => (revision ? [[id, 1]] : []))),
-        shard: '1/1',
-        submissions: ['stranger'],
-        returns: [],
-      }),
-    )
-    state.close()
+    expect(readStoredClass(at('marks')).settings).toMatchObject({
+      ...settings,
+      revisions: Object.fromEntries(readManifests().flatMap(({ id, revision }) => (revision ? [[id, 1]] : []))),
+      shard: '1/1',
+      submissions: ['stranger'],
+    })
   })
 })
 

@@ -5,7 +5,7 @@ import { computeGrades } from '../../../cli/class/grades/compute-grades.ts'
 import type { UnmatchedSubmission } from '../../../cli/class/grades/ownership.ts'
 import { printQuestions } from '../../../cli/class/questions.ts'
 import { captureOutput } from '../support/class.ts'
-import { labSubmissionOf, markOf, range, studentOf, termsOf } from '../support/class-data.ts'
+import { labSubmissionOf, markOf, range, studentOf, settingsOf } from '../support/class-data.ts'
 
 function printed(all: StudentGrade[], unmatched: UnmatchedSubmission[] = [], codeBefore?: number) {
   const { context, said } = captureOutput()
@@ -42,7 +42,7 @@ it('lists at most 30 questions for the instructor, and says how many more there 
 
 it('when a submission matches no student, only its possible owners who submitted nothing else are left ungraded', () => {
   const roster = [...['ann', 'bob', 'cem'].map((id) => studentOf(id)), studentOf('dan', { submission: 'd' })]
-  const terms = termsOf({
+  const settings = settingsOf({
     roster,
     owners: [
       ['b', ['bob']],
@@ -51,7 +51,7 @@ it('when a submission matches no student, only its possible owners who submitted
     unsure: [['x', ['ann', 'bob']]],
   })
   const labSubmissions = [labSubmissionOf('b'), labSubmissionOf('x'), labSubmissionOf('d', { missing: 'untouched' })]
-  const { all, counted } = computeGrades({ terms, labSubmissions, report: () => undefined, findMaxPoints: () => 1 })
+  const { all, counted } = computeGrades({ settings, labSubmissions, report: () => undefined, findMaxPoints: () => 1 })
   expect(all.map(({ question }) => question)).toEqual([
     expect.stringMatching(/might belong to this student: x$/),
     undefined,

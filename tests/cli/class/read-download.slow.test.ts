@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { checkDownload } from '../../../cli/class/check-download.ts'
+import { checkDownloads } from '../../../cli/class/check-download.ts'
 import { parseLabList } from '../../../cli/class/parse-options.ts'
 import { readDownload, type DownloadOptions } from '../../../cli/class/read-download.ts'
 import { gradeAssignments } from '../../../cli/class/term/lab-grades.ts'
-import { routeDownload } from '../../../cli/class/term/route-download.ts'
-import { updateTerm } from '../../../cli/class/term/update-term.ts'
-import { termsOf } from '../support/class-data.ts'
+import { routeDownload } from '../../../cli/class/flags/route-download.ts'
+import { buildTerm } from '../../../cli/class/term/build-term.ts'
+import { settingsOf } from '../support/class-data.ts'
 import { parseRoster } from '../../../cli/class/roster/roster.ts'
 import { gossip, writeFiles } from '../support/class.ts'
 
@@ -23,9 +23,11 @@ async function collect(files: string[] | Record<string, string>, roster?: string
     ...{ manifests: [gossip, next], labsSpecified: false, due: null, late: null, zone: undefined },
     ...{ roster: roster === undefined ? undefined : parseRoster(roster, 'a.csv'), ...more },
   })
-  const term = updateTerm(undefined, termsOf(download.terms), routeDownload(undefined, download).updates)
+  const { assignments } = routeDownload(undefined, download)
+  const term = buildTerm({ settings: settingsOf(download.settings), assignments })
   const graded = gradeAssignments(term, () => undefined)[0]!
-  return { ...download, ...download.terms, ...graded, ...checkDownload(download, graded, term) }
+  const downloads = [{ assignment: graded.assignment.name, download, label: '', locate: (error) => error }]
+  return { ...download, ...graded.assignment.settings, ...graded, ...checkDownloads({ downloads }, term, [graded]) }
 }
 
 it("a submission from a staff account is skipped with a notice, and a lab that no student worked on isn't graded", async () => {

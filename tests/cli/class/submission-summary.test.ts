@@ -6,7 +6,7 @@ import type { ClassOverview } from '../../../cli/class/class-overview.ts'
 import type { StudentGrade } from '../../../cli/class/grades/student-grade.ts'
 import type { LabSubmission } from '../../../cli/class/submissions/lab-submission.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
-import { labSubmissionOf, markOf, range, studentOf, termsOf } from '../support/class-data.ts'
+import { labSubmissionOf, markOf, range, studentOf, settingsOf } from '../support/class-data.ts'
 
 const gradesOf = (...all: StudentGrade[]): ClassOverview['grades'] => ({ all, unmatched: [], counted: [], reviews: [] })
 const selectionOf = (counts: { [lab: string]: number }) => ({
@@ -17,7 +17,7 @@ const selectionOf = (counts: { [lab: string]: number }) => ({
 
 const summary = (overview: Partial<ClassOverview>): string[] =>
   summarizeSubmissions({
-    ...termsOf({ submissions: ['ann'] }),
+    ...settingsOf({ submissions: ['ann'] }),
     ...{
       labSubmissions: [labSubmissionOf('ann')],
       grades: gradesOf(markOf('ann')),
@@ -111,11 +111,12 @@ it.each<
   'labs with submissions are selected, and those that at most half of the students submitted are flagged: %j (--labs given: %s)',
   (work, labsSpecified, studentCounts, unclear) => {
     const labSubmissions: LabSubmission[] = Object.entries(work).flatMap(([lab, names]) =>
-      names.split(' ').map((name) => labSubmissionOf(name, { lab })),
+      names
+        .split(' ')
+        .map((name) => labSubmissionOf(name, { lab, owners: name.split('+').map((id) => studentOf(id)) })),
     )
     const counted = selectLabs([...labSubmissions, labSubmissionOf('z', { lab: '00-hello', missing: 'untouched' })], {
       ...{ requested: ['hello', 'gossip'].map(findManifest), labsSpecified },
-      ownersOf: (submission) => submission.split('+'),
     })
     expect(Object.fromEntries(counted.studentCounts)).toEqual(studentCounts)
     expect(counted.unclear).toEqual(unclear)

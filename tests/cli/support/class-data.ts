@@ -1,5 +1,5 @@
 /** Builders for in-memory class data. A test only specifies the fields that it cares about. */
-import type { ClassTerms } from '../../../cli/class/grades/class-terms.ts'
+import type { ClassSettings } from '../../../cli/class/grades/class-settings.ts'
 import type { StudentGrade } from '../../../cli/class/grades/student-grade.ts'
 import type { Student } from '../../../cli/class/roster/student.ts'
 import { virtualFolder, type Entry } from '../../../cli/grading/submission/entries.ts'
@@ -33,10 +33,10 @@ export function markOf(id: string, overrides: Partial<StudentGrade> = {}): Stude
   }
 }
 
-export function termsOf(overrides: Partial<ClassTerms> = {}): ClassTerms {
+export function settingsOf(overrides: Partial<ClassSettings> = {}): ClassSettings {
   return {
     ...{ labs: ['03-gossip'], roster: null, due: null, late: null, submissions: [] },
-    ...{ shard: '1/1', judgedBy: { grader: 'a', key: null }, ...overrides },
+    ...{ shard: '1/1', gradedWith: { grader: 'a', key: null }, ...overrides },
   }
 }
 
@@ -79,5 +79,5 @@ export function formatError(error: unknown): string {
 /** A term without assignments, for tests of the class page's other parts. */
 export function emptyTerm(grades: readonly StudentGrade[]) {
   const students = grades.map(({ student }) => ({ student, assignments: [], grade: null, gradedWeight: 0 }))
-  return { isDeclared: false, timeZone: 'UTC', rules: noRules, assignments: [], students }
+  return { hasTermGrade: false, timeZone: 'UTC', rules: noRules, assignments: [], students }
 }

@@ -79,7 +79,7 @@ export async function graded(
       return reportOf(findManifest(lab), verdicts)
     }
     const { all } = combineGrades(plan.term, gradeAssignments(plan.term, report))
-    const { sheet } = plan.term.terms
+    const { sheet } = plan.term.settings
     return {
       scores: Object.fromEntries(all.map(({ student, score }) => [student.name || student.id, score])),
       remarks: Object.fromEntries(all.map(({ student, remarks }) => [student.name || student.id, remarks.join('; ')])),

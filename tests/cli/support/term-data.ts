@@ -1,15 +1,15 @@
 /** Builds and grades a term in memory. Nothing runs in a sandbox: each piece of work states the points that it earns. */
-import type { ClassTerms } from '../../../cli/class/grades/class-terms.ts'
+import type { ClassSettings } from '../../../cli/class/grades/class-settings.ts'
 import type { ManualGrade } from '../../../cli/class/grades/student-grade.ts'
 import { emptyHistory } from '../../../cli/class/history/history.ts'
 import { PlatformExport } from '../../../cli/class/outputs/platform-export.ts'
 import { dayMs } from '../../../cli/class/roster/timestamps.ts'
 import { uploadName, type LabSubmission } from '../../../cli/class/submissions/lab-submission.ts'
-import type { Assignment, AssignmentTerms, LabAssignment, StoredTerm } from '../../../cli/class/term/assignment.ts'
+import type { Assignment, AssignmentSettings, LabAssignment, StoredTerm } from '../../../cli/class/term/assignment.ts'
 import type { ScoredAssignment } from '../../../cli/class/term/scored-assignment.ts'
 import { finalGrades, type FinalGrades } from '../../../cli/class/term/final-grades.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
-import { labSubmissionOf, studentOf, termsOf } from './class-data.ts'
+import { labSubmissionOf, studentOf, settingsOf } from './class-data.ts'
 
 /** Each of these labs is worth 100 points. */
 export const discovery = '02-discovery'
@@ -42,11 +42,11 @@ export function manualGrade(student: string, lab: string, points: number): Manua
 export function labAssignment(
   name: string,
   labs: string[],
-  fields: Partial<Omit<LabAssignment, 'terms'>> & { terms?: Partial<AssignmentTerms> } = {},
+  fields: Partial<Omit<LabAssignment, 'settings'>> & { settings?: Partial<AssignmentSettings> } = {},
 ): LabAssignment {
   const late = { share: 0.1, unit: dayMs, most: 1 }
-  const terms = { labs, roster, due, late, submissions: [], ...fields.terms }
-  return { kind: 'labs', name, labs, origins: [], ...fields, terms }
+  const settings = { labs, roster, due, late, submissions: [], ...fields.settings }
+  return { kind: 'labs', name, labs, ...fields, settings }
 }
 
 /** An exam that's worth 6 points. */
@@ -62,16 +62,22 @@ export function exam(
 export function gradeTerm(
   assignments: Assignment[],
   submitted: Work[],
-  fields: Partial<Omit<StoredTerm, 'terms'>> & { terms?: Partial<ClassTerms> } = {},
+  fields: Partial<Omit<StoredTerm, 'settings'>> & { settings?: Partial<ClassSettings> } = {},
 ): FinalGrades {
-  const labs = assignments.flatMap((each) => (each.kind === 'labs' ? each.terms.labs : []))
+  const labs = assignments.flatMap((each) => (each.kind === 'labs' ? each.settings.labs : []))
   const stored: StoredTerm = {
     assignments: assignments.map((each) => (each.kind === 'labs' ? withSubmissions(each, submitted) : each)),
     labSubmissions: submitted,
     manualGrades: [],
     history: emptyHistory,
     ...fields,
-    terms: termsOf({ labs, roster, submissions: submitted.map(uploadName), classFile: 'class.yaml', ...fields.terms }),
+    settings: settingsOf({
+      labs,
+      roster,
+      submissions: submitted.map(uploadName),
+      hasTermGrade: true,
+      ...fields.settings,
+    }),
   }
   const report = (submission: string, lab: string): LabReport | undefined => {
     const { points, medal } = submitted.find((each) => each.submission === submission && each.lab === lab)!
@@ -84,5 +90,5 @@ export function gradeTerm(
 function withSubmissions(assignment: LabAssignment, submitted: Work[]): LabAssignment {
   const submissions = submitted.filter(({ lab }) => assignment.labs.includes(lab)).map(uploadName)
   const owners = submissions.map((name) => [name, name.split(' ', 1)] as const)
-  return { ...assignment, terms: { ...assignment.terms, submissions, owners } }
+  return { ...assignment, settings: { ...assignment.settings, submissions, owners } }
 }

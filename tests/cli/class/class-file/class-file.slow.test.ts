@@ -105,14 +105,6 @@ describe('grading with a class file', () => {
     expect(runs.byId('demo')).toEqual({ ann: '90', bob: '50' })
   })
 
-  it("keeps a submission's time if its row disappears from the assignment's roster", async () => {
-    const runs = createClass()
-    writeFiles(runs.path(''), { '3.csv': 'id,handed_in\nbob,2026-11-09 10:00' })
-    await runs.gradeFile(file.replace('3/submissions', '$&, roster: 3.csv'))
-    await runs.gradeFile(file)
-    expect(runs.byId('week-3')).toEqual({ ann: '25', bob: '10' })
-  })
-
   it('stops if the results directory has been renamed, unless the instructor starts over', async () => {
     const runs = createClass()
     await runs.gradeFile(file)

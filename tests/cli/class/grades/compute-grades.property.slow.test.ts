@@ -10,7 +10,7 @@ import { parseRoster } from '../../../../cli/class/roster/roster.ts'
 import type { Student } from '../../../../cli/class/roster/student.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import { labSubmissionOf, studentOf, termsOf } from '../../support/class-data.ts'
+import { labSubmissionOf, studentOf, settingsOf } from '../../support/class-data.ts'
 import { reportOf } from '../../support/class.ts'
 
 const manifests = [findManifest('03-gossip'), findManifest('04-partitions')]
@@ -55,12 +55,12 @@ const forAllClasses = (check: (course: Class) => void): void => fc.assert(fc.pro
 
 function termsFor({ roster, uploads, late }: Class) {
   const owners = uploads.map(({ name, owner }) => [name, [owner]] as const)
-  return termsOf({ labs, roster, due, late, owners, submissions: uploads.map(({ name }) => name) })
+  return settingsOf({ labs, roster, due, late, owners, submissions: uploads.map(({ name }) => name) })
 }
 
 function grade(course: Class): ClassGrades {
   return computeGrades({
-    terms: termsFor(course),
+    settings: termsFor(course),
     labSubmissions: course.uploads.flatMap(({ name, at, passed }) =>
       labs.map((lab, i) =>
         labSubmissionOf(name, {
@@ -149,7 +149,7 @@ it("every upload may use the seeds of its group's members, and no others", () =>
   const onCall = findManifest('16g-on-call')
   forAllClasses((course) => {
     const seedsOf = createSeedLookup({
-      assignments: [{ kind: 'labs', name: 'all', labs, terms: termsFor(course), origins: [] }],
+      assignments: [{ kind: 'labs', name: 'all', labs, settings: termsFor(course) }],
     })
     for (const { name, owner } of course.uploads) {
       const seeds = teamOf(course, owner).map((id) => assignedSeed(id))

@@ -43,15 +43,15 @@ const pointsOf = (lab: 0 | 1, passed: number): number =>
 function gradesFor(
   roster: readonly Student[],
   submitted: readonly Submitted[],
-  { manualGrades = [], ...terms }: Partial<GradeInputs['terms']> & Pick<GradeInputs, 'manualGrades'> = {},
+  { manualGrades = [], ...settings }: Partial<GradeInputs['settings']> & Pick<GradeInputs, 'manualGrades'> = {},
 ): ClassGrades {
   const passedOf = (name: string, lab: string) =>
     submitted.find((each) => each.name === name)!.passed[labs.indexOf(lab)]
   return computeGrades({
-    terms: {
+    settings: {
       ...{ labs, roster, due, late, submissions: submitted.map(({ name }) => name) },
       owners: submitted.map(({ name, owners = [name] }) => [name, owners]),
-      ...terms,
+      ...settings,
     },
     labSubmissions: submitted.flatMap(({ name: submission, at, passed }) =>
       labs.map((lab, i) => ({
@@ -217,13 +217,17 @@ it('the summary page shows the median and mean of submitted work, and the mean i
     { name: 'three', at: due, passed: [99, undefined] },
   ]
   const manualGrades = labs.map((lab) => ({ student: 'by hand', lab, points: 60, why: 'shown', at: '' }))
-  const terms = { ...{ labs, roster, due, late, submissions: [] }, shard: '1/1', judgedBy: { grader: '', key: null } }
+  const settings = {
+    ...{ labs, roster, due, late, submissions: [] },
+    shard: '1/1',
+    gradedWith: { grader: '', key: null },
+  }
   const all = gradesFor(roster, submitted, { manualGrades })
   const open = all.all.map((grade) => (grade.student.id === 'open' ? { ...grade, score: null } : grade))
   const page = renderClassPage({
     out: 'grades',
     term: emptyTerm(open),
-    ...{ grades: { ...all, all: open }, rows: [], items: [], failures: [], similarities: [], terms },
+    ...{ grades: { ...all, all: open }, rows: [], items: [], failures: [], similarities: [], settings },
   })
   expect(page).toMatch(/Nothing submitted \(0 points\):<\/span> none<\/p>/)
   const figures = [...page.matchAll(/<b>([^<]*)<\/b>([^<]*)<\/div>/g)].map(([, value, name]) => [name, value])
@@ -250,17 +254,17 @@ it('formatDuration() rounds up, formatPercent() keeps one decimal, and binScores
 })
 
 it('the summary page shows per-task statistics, placeholders for ungraded tasks, and failure groups', () => {
-  const terms = {
+  const settings = {
     ...{ labs, roster: null, due, late, submissions: [] },
     shard: '1/1',
-    judgedBy: { grader: '', key: null },
+    gradedWith: { grader: '', key: null },
   }
   const item = { ...{ lab: labs[0]!, title: 'Spread', max: 15 }, graded: 4, passed: 1, mean: 3.75 }
   const failure = { ...{ lab: labs[0]!, reason: 'it stops' }, status: 'failed' as const, submissions: ['ann'] }
   const page = renderClassPage({
     out: 'grades',
     term: emptyTerm([]),
-    ...{ grades: { all: [], unmatched: [], counted: [], reviews: [] }, rows: [], similarities: [], terms },
+    ...{ grades: { all: [], unmatched: [], counted: [], reviews: [] }, rows: [], similarities: [], settings },
     items: [
       { ...item, task: 'spread', share: 0.25, discrimination: -0.5 },
       { ...item, task: 'repair', graded: 0, passed: 0, share: null, mean: null, discrimination: null },

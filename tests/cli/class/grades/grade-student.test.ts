@@ -10,7 +10,7 @@ const unclear = { missing: 'unclear', trouble: 'two files' } as const
 
 it('applies an extension only to the student who has it, even within a group', () => {
   const roster = [studentOf('ann', { group: 'red' }), studentOf('bob', { group: 'red', extension: { by: dayMs } })]
-  const assignment = labAssignment('week', labs, { terms: { roster } })
+  const assignment = labAssignment('week', labs, { settings: { roster } })
   const { grades } = gradeTerm([assignment], [work('ann', gossip, { points: 50, daysLate: 2 })])
   expect(grades.all).toMatchObject([
     { score: 40, late: 2 * dayMs },
@@ -44,7 +44,7 @@ it("counts the newest of a student's own earlier versions that beat their late r
 })
 
 it('counts the upload that the roster selects, and lists a better one for review', () => {
-  const assignment = labAssignment('week', labs, { terms: { roster: [studentOf('ann', { submission: 'ann a' })] } })
+  const assignment = labAssignment('week', labs, { settings: { roster: [studentOf('ann', { submission: 'ann a' })] } })
   const { grades } = gradeTerm(
     [assignment],
     [work('ann a', gossip, { points: 40 }), work('ann b', gossip, { points: 90 })],
@@ -93,7 +93,7 @@ describe('an excused student', () => {
 
 it("doesn't tell a student to wait for the deadline if every lab has a manual grade", () => {
   const manualGrades = [...labs.map((lab) => manualGrade('ann', lab, 50)), manualGrade('bob', gossip, 50)]
-  const [ann, bob] = gradeTerm([week], [], { manualGrades, terms: { asOf: due - 1 } }).grades.all
+  const [ann, bob] = gradeTerm([week], [], { manualGrades, settings: { asOf: due - 1 } }).grades.all
   expect(ann.remarks.join()).not.toContain('no grade yet')
   expect(bob.remarks.join()).toContain('no grade yet')
 })

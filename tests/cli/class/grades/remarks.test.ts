@@ -7,9 +7,9 @@ import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import type { LabSubmission } from '../../../../cli/class/submissions/lab-submission.ts'
 import type { TaskVerdict } from '../../../../cli/grading/report.ts'
 import { gossip, reportOf } from '../../support/class.ts'
-import { labSubmissionOf, studentOf, termsOf } from '../../support/class-data.ts'
+import { labSubmissionOf, studentOf, settingsOf } from '../../support/class-data.ts'
 
-interface Case extends Partial<GradeInputs['terms']>, Pick<GradeInputs, 'manualGrades'> {
+interface Case extends Partial<GradeInputs['settings']>, Pick<GradeInputs, 'manualGrades'> {
   /** Null means that the lab hasn't been graded. By default, the first task passes. */
   readonly verdicts?: readonly TaskVerdict[] | null
 }
@@ -105,11 +105,11 @@ it.each<[what: string, labSubmissions: LabSubmission[], options: Case, remarks: 
   'the grade has the expected remarks for a submission that %s',
   (_, labSubmissions, { verdicts = passes, manualGrades: byHand = [], ...more }, remarks) => {
     const owners = labSubmissions.map(({ submission }) => [submission, ['ann']] as const)
-    const terms = termsOf({ roster: [studentOf('ann')], owners, ...more })
+    const settings = settingsOf({ roster: [studentOf('ann')], owners, ...more })
     const report = () => (verdicts === null ? undefined : reportOf(gossip, verdicts))
     const dated = labSubmissions.map((labSubmission) => ({ writtenAt: onDay(0), ...labSubmission }))
     const [grade] = computeGrades({
-      terms,
+      settings,
       labSubmissions: dated,
       manualGrades: byHand,
       report,
@@ -168,8 +168,8 @@ it('matches submissions by name if an earlier release stored no owners', () => {
 it("a grade comes from the newest submission with lab work, and lists each lab's submission and score after penalties", () => {
   const gradeOf = (...labSubmissions: LabSubmission[]) => {
     const owners = labSubmissions.map(({ submission }) => [submission, ['ann']] as const)
-    const terms = termsOf({ roster: [studentOf('ann')], owners, anyway: true, ...late, ...two })
-    return computeGrades({ terms, labSubmissions, report: () => reportOf(gossip, passes), findMaxPoints: () => 100 })
+    const settings = settingsOf({ roster: [studentOf('ann')], owners, anyway: true, ...late, ...two })
+    return computeGrades({ settings, labSubmissions, report: () => reportOf(gossip, passes), findMaxPoints: () => 100 })
       .all[0]!
   }
   const newer = labSubmissionOf('b', { ...absent, lab: 'next', handedInAt: onDay(3) })

@@ -14,7 +14,7 @@ import { findManifest, type Manifest } from '../../../../cli/grading/lab/manifes
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import type { LabReport, Status } from '../../../../cli/grading/report.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
-import { folderOf, labSubmissionOf, termsOf, type Tree } from '../../support/class-data.ts'
+import { folderOf, labSubmissionOf, settingsOf, type Tree } from '../../support/class-data.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { gossip, keywordGrader, reportOf } from '../../support/class.ts'
 import { gossipWith } from '../../support/graded-class.ts'
@@ -32,8 +32,8 @@ const reportWith = (lab: Manifest, ...statuses: Status[]): LabReport =>
   )
 
 function reasonsFor(report: LabReport, labSubmissions = [labSubmissionOf('ann', { lab: report.lab })]): string {
-  const terms = termsOf({ labs: [report.lab] })
-  const { reviews } = computeGrades({ terms, labSubmissions, report: () => report, findMaxPoints: () => report.max })
+  const settings = settingsOf({ labs: [report.lab] })
+  const { reviews } = computeGrades({ settings, labSubmissions, report: () => report, findMaxPoints: () => report.max })
   return reviews.flatMap(({ reasons }) => reasons).join()
 }
 

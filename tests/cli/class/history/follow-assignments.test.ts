@@ -42,7 +42,7 @@ function follow(files: string[], { isLegacy = false, hasGrades = true, forgets =
     history: {
       ...emptyHistory,
       students: [['ann', { ...history, loweredFrom: history.labScores }]],
-      formerStudents: [{ student: studentOf('cem'), setMarks: hasGrades ? grades : [], history }],
+      formerStudents: [{ student: studentOf('cem'), manualGrades: hasGrades ? grades : [], history }],
     },
   }
   let remarks
@@ -171,7 +171,7 @@ it('moves the grade history and the grades of former students along, and drops t
   const scores = { '03-gossip': 5, b: 0, 'b (removed)': 1 }
   expect(history.students).toEqual([['ann', { labScores: scores, loweredFrom: scores, exported: [] }]])
   expect(history.formerStudents[0].history.labScores).toEqual(scores)
-  expect(history.formerStudents[0].setMarks.map(({ lab }) => lab)).toEqual(['b', 'b (removed)'])
+  expect(history.formerStudents[0].manualGrades.map(({ lab }) => lab)).toEqual(['b', 'b (removed)'])
   const [[, { labScores }]] = follow(['a a.csv=12; b b.csv=34', 'b a.csv=12'], { hasGrades: false }).history.students
   expect(labScores).toEqual({ '03-gossip': 5, b: 0 })
 })

@@ -3,7 +3,7 @@ import { moveRecords } from '../../../../cli/class/history/follow-students.ts'
 import { emptyHistory } from '../../../../cli/class/history/history.ts'
 import { identifyStudents } from '../../../../cli/class/history/identify-students.ts'
 import { formerlyKnownAs, formerRows } from '../../../../cli/class/roster/identity.ts'
-import { range, studentOf, termsOf } from '../../support/class-data.ts'
+import { range, studentOf, settingsOf } from '../../support/class-data.ts'
 
 /** Parses rows such as `1,Ann Ash,ann@example.org,none; 2,Bob Birch`, where the fourth cell is `formerly`. */
 function rosterOf(text: string) {
@@ -16,28 +16,29 @@ function rosterOf(text: string) {
 /** Applies one roster after another to a class in which each first student has a manual grade that names them. */
 function follow(rosters: string[], { hasOtherLists = true, uploads = [] } = {}) {
   const [first, ...later] = rosters.map(rosterOf)
-  const origins = uploads.map((submission) => ({ submission, owners: [] }))
   let stored = {
-    terms: termsOf({ roster: identifyStudents(undefined, first) }),
-    labSubmissions: [],
+    settings: settingsOf({ roster: identifyStudents(undefined, first) }),
+    labSubmissions: uploads.map((submission) => ({ submission })),
     manualGrades: first.map(({ id }) => ({ student: id, lab: 'talk', points: 1, why: id, at: '2026-11-01' })),
-    history: { ...emptyHistory, origins },
+    history: emptyHistory,
     departed: [],
   }
   for (const rows of later) {
-    const terms = termsOf({ roster: identifyStudents(stored, rows, hasOtherLists ? { hasOtherLists } : undefined) })
-    const { students, formerStudents, ...moved } = moveRecords(stored, terms, new Map())
-    stored = { ...stored, ...moved, terms, history: { ...stored.history, students, formerStudents } }
+    const settings = settingsOf({
+      roster: identifyStudents(stored, rows, hasOtherLists ? { hasOtherLists } : undefined),
+    })
+    const { students, formerStudents, ...moved } = moveRecords(stored, settings)
+    stored = { ...stored, ...moved, settings, history: { ...stored.history, students, formerStudents } }
   }
   return stored
 }
 
 /** For each row, returns the first ID of the student whose grade it has, `new`, or its candidates' IDs and a `?`. */
 function verdicts(...args: Parameters<typeof follow>): string {
-  const { terms, manualGrades } = follow(...args)
+  const { settings, manualGrades } = follow(...args)
   const describe = ({ id, mightBe }): string =>
     mightBe?.map((each) => `${each.id}?`).join('') ?? manualGrades.find(({ student }) => student === id)?.why ?? 'new'
-  return terms.roster.map(describe).join(' ')
+  return settings.roster.map(describe).join(' ')
 }
 
 const named = '1,Ann Ash; 2,Bob Birch'
@@ -132,18 +133,18 @@ it("doesn't report a candidate or an unclear row as having left", () => {
 
 describe('former identities', () => {
   it('stand for the student who had them last', () => {
-    const { roster } = follow([named, '2,Ann Ash,,1; 1,Bob Birch,,2', '2,Ann Ash; 8,Bob Birch']).terms
+    const { roster } = follow([named, '2,Ann Ash,,1; 1,Bob Birch,,2', '2,Ann Ash; 8,Bob Birch']).settings
     expect(formerlyKnownAs('1', roster).map(({ name }) => name)).toEqual(['Bob Birch'])
   })
 
   it('go back to the first roster, and leave out the current one', () => {
-    const [ann] = follow(['1,Ann Ash', '1,Ann Elm', '7,Ann Elm', '1,Ann Elm']).terms.roster
+    const [ann] = follow(['1,Ann Ash', '1,Ann Elm', '7,Ann Elm', '1,Ann Elm']).settings.roster
     expect(formerRows(ann).map(({ id, name }) => `${id} ${name}`)).toEqual(['7 Ann Elm', '1 Ann Ash'])
   })
 
   it("keep the login and the platform's user ID, and don't repeat the answer", () => {
     const before = studentOf('1', { name: 'Ann Ash', also: ['aash'], number: '5176644' })
-    const stored = { terms: termsOf({ roster: [before] }), history: emptyHistory }
+    const stored = { settings: settingsOf({ roster: [before] }), labSubmissions: [], history: emptyHistory }
     const [after] = identifyStudents(stored, [studentOf('7', { formerly: 'aash' })])
     expect(formerRows(after)).toEqual([before])
   })

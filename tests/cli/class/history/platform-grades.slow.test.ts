@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
 import { describe, expect, it } from 'vitest'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
 import { gossipWith } from '../../support/graded-class.ts'
@@ -102,20 +101,6 @@ it('never replaces a status such as "EX", even with --replace-grades', async () 
   await runs.grade('all', worth10, { replaceGrades: true })
   expect(gradeIn(runs)).toBe('EX')
 })
-
-it.each(['', '7'])(
-  'a grade that an older release exported over the cell value %j is updated, even though that release kept no history',
-  async (entry) => {
-    const runs = new ClassRuns(moodle(entry))
-    await runs.grade('all', worth10)
-    const database = new DatabaseSync(join(runs.out, 'class.sqlite'))
-    database.exec('DROP TABLE history')
-    database.close()
-    runs.setRoster(moodle('10.00'))
-    await runs.grade('all', worth25)
-    expect(gradeIn(runs)).toBe('25')
-  },
-)
 
 it('a column with a generic name such as "Homework" is still updated after Peerlab\'s grades were imported into it', async () => {
   const canvas = (grade: string): string =>

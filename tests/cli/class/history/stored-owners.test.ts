@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { withStoredOwners } from '../../../../cli/class/history/stored-owners.ts'
+import { indexSubmissions } from '../../../../cli/class/grades/ownership.ts'
 import { labSubmissionOf, studentOf } from '../../support/class-data.ts'
 
 const ann = studentOf('1', { name: 'Ann Ash' })
@@ -10,29 +11,15 @@ const code = (text: string) => labSubmissionOf('upload', { files: [{ path: 'goss
 const starter = labSubmissionOf('upload', { lab: '04-partitions', missing: 'untouched' })
 
 /** Ann's upload is stored. Returns its name and its owners after it's read again and its name matches `matched`. */
-function reread(roster, matched, { work = [code('old'), starter], stored = [ann], isChosen = false } = {}): string {
-  const assignment = (lab, owners) => ({
-    kind: 'labs',
-    labs: [lab],
-    origins: [
-      { submission: 'upload', owners },
-      { submission: 'other', owners: [bob] },
-    ],
-  })
-  const earlier = {
-    assignments: [assignment('03-gossip', stored), assignment('02-discovery', [bob])],
-    labSubmissions: [code('old'), starter],
-  }
-  const matches = {
-    owners: new Map(matched && [['upload', [matched.id]]]),
-    unsure: new Map(matched ? [] : [['upload', []]]),
-    files: new Map(isChosen ? [['upload', []]] : []),
-  }
-  const result = withStoredOwners({ submissions: [{ name: 'upload' }], work, matches }, earlier, roster)
-  const [{ name }] = result.submissions
-  expect(result.work[0].submission).toBe(name)
-  expect(result.matches.unsure.has(name)).toBe(!result.matches.owners.has(name))
-  return `${name}: ${result.matches.owners.get(name)?.join() ?? 'nobody'}`
+function reread(roster, matched, { work = [code('old'), starter], stored = [ann] } = {}): string {
+  const ownedBy = (owners) => (each) => ({ ...each, owners })
+  const earlier = [
+    ...[code('old'), starter].map(ownedBy(stored)),
+    labSubmissionOf('upload', { lab: 'other', owners: [bob] }),
+  ]
+  const result = withStoredOwners(work.map(ownedBy(matched ? [matched] : [])), earlier, roster)
+  const { owners } = indexSubmissions(result, { labs: ['03-gossip'], roster })
+  return `${result[0].submission}: ${owners[0]?.[1].join() ?? 'nobody'}`
 }
 
 const newCode = { work: [code('new'), starter] }
@@ -49,7 +36,7 @@ it.each([
   ['it matches a better student, and nobody was renamed', [ann, bob], bob, {}, 'upload: 2'],
   ['it matches an unrelated student after its owner has left', [bob], bob, {}, 'upload: 2'],
   ['it had no owner', [{ ...bob, mightBe: [ann] }], bob, { stored: [] }, 'upload: 2'],
-  ['the roster assigns it', [renamed, bob], bob, { isChosen: true }, 'upload: 2'],
+  ['the roster assigns it', [renamed, { ...bob, submission: 'upload' }], bob, {}, 'upload: 2'],
   [
     'the roster no longer assigns it',
     [ann],

@@ -3,13 +3,13 @@ import { emptyHistory, type FormerStudent } from '../../../../cli/class/history/
 import { applyManualEdit } from '../../../../cli/class/history/manual-edits.ts'
 import { mergeManualGrades } from '../../../../cli/class/merge/merge-manual-grades.ts'
 import type { StoredTerm } from '../../../../cli/class/term/assignment.ts'
-import { errorTextOf, studentOf, termsOf } from '../../support/class-data.ts'
+import { errorTextOf, studentOf, settingsOf } from '../../support/class-data.ts'
 import { exam, gossip, manualGrade } from '../../support/term-data.ts'
 
 const ann = studentOf('ann')
 const bob = studentOf('bob')
 const empty: StoredTerm = {
-  terms: termsOf({ roster: [ann, bob] }),
+  settings: settingsOf({ roster: [ann, bob] }),
   assignments: [exam('final', {}), exam('quiz', {})],
   labSubmissions: [],
   manualGrades: [],
@@ -22,17 +22,20 @@ function set(term: StoredTerm, points: number | null, at: string, lab = gossip, 
   return applyManualEdit(term, { student, lab, grade, times: [at] })
 }
 
-const withTerms = (term: StoredTerm, terms: object): StoredTerm => ({ ...term, terms: { ...term.terms, ...terms } })
-const asShard = (term: StoredTerm): StoredTerm => withTerms(term, { shard: '1/2' })
+const withSettings = (term: StoredTerm, settings: object): StoredTerm => ({
+  ...term,
+  settings: { ...term.settings, ...settings },
+})
+const asShard = (term: StoredTerm): StoredTerm => withSettings(term, { shard: '1/2' })
 const withFormer = (term: StoredTerm, ...formerStudents: FormerStudent[]): StoredTerm => ({
-  ...withTerms(term, { roster: [bob] }),
+  ...withSettings(term, { roster: [bob] }),
   history: { ...emptyHistory, formerStudents },
 })
 
 /** Merges into the first term. The directories are called a, b, c, and so on. */
-function merge(...terms: StoredTerm[]): StoredTerm {
-  const sources = terms.map((stored, i) => ({ folder: 'abcd'[i], stored }))
-  return mergeManualGrades(terms[0], sources)
+function merge(...settings: StoredTerm[]): StoredTerm {
+  const sources = settings.map((stored, i) => ({ folder: 'abcd'[i], stored }))
+  return mergeManualGrades(settings[0], sources)
 }
 
 function gradesOf({ manualGrades }: StoredTerm): string[] {
@@ -75,8 +78,8 @@ test('keeps the changes to other students and assignments apart', () => {
 })
 
 test('keeps the latest reason when the points agree', () => {
-  const terms = ['6', '8', '7'].map((at) => set(base, 70, at))
-  expect(merge(...terms).manualGrades).toMatchObject([{ why: 'reason 8' }])
+  const settings = ['6', '8', '7'].map((at) => set(base, 70, at))
+  expect(merge(...settings).manualGrades).toMatchObject([{ why: 'reason 8' }])
 })
 
 test("a change after a merge supersedes the merged copies' grades", () => {
@@ -103,7 +106,7 @@ Make one choice for each grade, and then merge again.`)
 test("follows swapped IDs and names, except for a shard's assignments", () => {
   const roster = [studentOf('bob', { name: 'Ann', earlierRows: [ann] }), studentOf('ann', { name: 'Bob' })]
   const assignments = [exam('final', {}, { earlierNames: ['quiz'] }), exam('quiz', {}, { earlierNames: ['final'] })]
-  const swapped = withTerms({ ...empty, assignments }, { roster })
+  const swapped = withSettings({ ...empty, assignments }, { roster })
   const copy = set(empty, 4, '1', 'quiz')
   expect(gradesOf(merge(swapped, copy))).toEqual(['bob final 4'])
   const otherRename = { ...copy, assignments: [exam('retake', {}, { earlierNames: ['quiz'] }), exam('quiz', {})] }
@@ -113,13 +116,13 @@ test("follows swapped IDs and names, except for a shard's assignments", () => {
 })
 
 test.each([
-  ['student', withTerms(empty, { roster: [bob] }), base],
-  ['student', withTerms(empty, { roster: [{ ...ann, mightBe: [bob] }] }), base],
+  ['student', withSettings(empty, { roster: [bob] }), base],
+  ['student', withSettings(empty, { roster: [{ ...ann, mightBe: [bob] }] }), base],
   ['student', empty, set(empty, 1, '1', gossip, 'eve')],
   [
     'student',
     withFormer(empty),
-    withFormer(set(empty, 1, '1'), { student: studentOf('eve'), setMarks: [], history: undefined }),
+    withFormer(set(empty, 1, '1'), { student: studentOf('eve'), manualGrades: [], history: undefined }),
   ],
   ['assignment', { ...empty, assignments: [] }, set(empty, null, '1', 'quiz')],
 ])('refuses a change if the merged results lack its %s', (noun, term, copy) => {
@@ -127,14 +130,14 @@ test.each([
 })
 
 test('keeps the grades of removed assignments and of students who are in question', () => {
-  const unclear = withTerms(empty, { roster: [{ ...ann, mightBe: [bob] }] })
+  const unclear = withSettings(empty, { roster: [{ ...ann, mightBe: [bob] }] })
   expect(gradesOf(merge(unclear, set(unclear, 1, '1', 'removed')))).toEqual(['ann removed 1'])
 })
 
 test("keeps one record of a former student's manual grades, and restores them if the student is back", () => {
-  const former = { student: ann, setMarks: base.manualGrades, history: new Map(base.history.students).get('ann') }
+  const former = { student: ann, manualGrades: base.manualGrades, history: new Map(base.history.students).get('ann') }
   const left = withFormer(empty, former)
-  const others = withFormer(empty, former, { student: studentOf('eve'), setMarks: [], history: undefined })
+  const others = withFormer(empty, former, { student: studentOf('eve'), manualGrades: [], history: undefined })
   expect(merge(left, base, left).history.formerStudents).toEqual([former])
   expect(merge(withFormer(empty), others).history.formerStudents).toEqual([former])
   expect(merge(empty, left)).toMatchObject({ manualGrades: base.manualGrades, history: { formerStudents: [] } })

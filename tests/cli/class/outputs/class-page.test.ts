@@ -6,7 +6,7 @@ import { renderClassPage, type PageData } from '../../../../cli/class/outputs/cl
 import { gradebookCsv } from '../../../../cli/class/outputs/gradebook.ts'
 import type { LabReport } from '../../../../cli/grading/report.ts'
 import { gossip, reportOf } from '../../support/class.ts'
-import { markOf, range, studentOf, termsOf, emptyTerm } from '../../support/class-data.ts'
+import { markOf, range, studentOf, settingsOf, emptyTerm } from '../../support/class-data.ts'
 
 const gradesOf = (...all: StudentGrade[]): PageData['grades'] => ({ all, unmatched: [], counted: [], reviews: [] })
 const page = (data: Partial<PageData>): string =>
@@ -17,7 +17,7 @@ const page = (data: Partial<PageData>): string =>
     items: [],
     failures: [],
     similarities: [],
-    terms: termsOf(),
+    settings: settingsOf(),
     term: emptyTerm(data.grades?.all ?? []),
     ...data,
   })
@@ -75,7 +75,7 @@ it("shows each student's points, with their remarks and similarity on a row of t
       },
     ],
   }
-  const section = sectionOf(page({ ...data, terms: termsOf({ roster: [student] }) }), 'students')
+  const section = sectionOf(page({ ...data, settings: settingsOf({ roster: [student] }) }), 'students')
   const table = tableOf(section)
   expect(table).toEqual([
     ['student', 'points'],
@@ -115,7 +115,7 @@ it('lists each grader version, grading key, and sandbox protection once, in alph
     },
   })
   const rows = [{ submission: '', reports: [report({ grader: '2', key: 'abc' }, ['y']), report({}, ['y', 'x'])] }]
-  const text = page({ rows, terms: termsOf({ account: ['Everyone was found.'] }) })
+  const text = page({ rows, settings: settingsOf({ summary: ['Everyone was found.'] }) })
   expect(text).toContain('<li>Everyone was found.</li>')
   expect(Array.from(sectionOf(text, 'how').matchAll(/<(?:p|li)>([^<]+)</g), ([, line]) => line)).toEqual([
     ...['Grader version 1, public tests.', 'Grader version 2, public tests, key abc.'],
@@ -135,11 +135,11 @@ it("the gradebook has each task's points, the latest grading time, and empty cel
     markOf('cem', { submission: null }),
   ]
   const [ann, bob, cem] = parse<Record<string, string>>(gradebookCsv(grades, [gossip, next]), { columns: true })
-  const terms = { seeds: 'public and hidden', key: 'abc', grader: '1.2' }
+  const settings = { seeds: 'public and hidden', key: 'abc', grader: '1.2' }
   const [deliver, spread] = gossip.tasks.map(({ points }) => String(points))
   expect(ann).toMatchObject({ '03-gossip/deliver': '0', '03-gossip/spread': spread, 'next/deliver': deliver })
-  expect(ann).toMatchObject({ graded_at: 'day 2', remarks: 'a; b', ...terms })
-  expect(bob).toMatchObject({ '03-gossip/deliver': '', graded_at: 'day 1', handed_in_from: 'files', ...terms })
+  expect(ann).toMatchObject({ graded_at: 'day 2', remarks: 'a; b', ...settings })
+  expect(bob).toMatchObject({ '03-gossip/deliver': '', graded_at: 'day 1', handed_in_from: 'files', ...settings })
   expect(cem).toMatchObject({ submission: '', handed_in: '', graded_at: '', seeds: '', next: '' })
 })
 

@@ -6,7 +6,7 @@ import { parseRoster } from '../../../../cli/class/roster/roster.ts'
 import type { ScoredAssignment } from '../../../../cli/class/term/scored-assignment.ts'
 import { gradeScored } from '../../../../cli/class/term/scored-grades.ts'
 import { noRules } from '../../../../cli/class/term/term-rules.ts'
-import { studentOf, termsOf } from '../../support/class-data.ts'
+import { studentOf, settingsOf } from '../../support/class-data.ts'
 import { exam, manualGrade } from '../../support/term-data.ts'
 
 const ann = studentOf('ann')
@@ -36,7 +36,7 @@ const lastCell = (csv: string | undefined): string | undefined => csv?.slice(0, 
 describe("an exam's cell", () => {
   function upload(platform: PlatformExport, fields: Partial<ScoredAssignment>, manualGrades = []) {
     const assignment = exam('midterm', { ann: 5 }, fields)
-    const grades = gradeScored(assignment, { terms: termsOf({ roster: [ann] }), manualGrades })
+    const grades = gradeScored(assignment, { settings: settingsOf({ roster: [ann] }), manualGrades })
     const edit = platform.addScores({ assignment, grades }).get('ann')
     const uncounted = platform.uncounted.map(({ entry }) => entry)
     return { cell: lastCell(platform.files.get('midterm/gradebook-canvas.csv')), counted: edit?.score, uncounted }
@@ -152,7 +152,7 @@ it("keeps Moodle's worksheets apart, although each calls its column Grade, and p
   const [, platform] = ['', '54'].map((entry) => {
     const run = next()
     const assignment = exam('midterm', { ann: 5 }, { sheet: worksheet(entry) })
-    const grades = gradeScored(assignment, { terms: termsOf({ roster: [ann] }), manualGrades: [] })
+    const grades = gradeScored(assignment, { settings: settingsOf({ roster: [ann] }), manualGrades: [] })
     run.addScores({ assignment, grades })
     run.addTerm(worksheet(''), term)
     return run

@@ -35,7 +35,7 @@ const result = (name, score) => ({
   remarks: [markup],
 })
 const term = {
-  isDeclared: true,
+  hasTermGrade: true,
   rules: noRules,
   timeZone: 'Europe/Berlin',
   assignments: [

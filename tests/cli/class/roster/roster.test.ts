@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClassTerms } from '../../../../cli/class/grades/class-terms.ts'
+import type { ClassSettings } from '../../../../cli/class/grades/class-settings.ts'
 import type { StudentGrade } from '../../../../cli/class/grades/student-grade.ts'
 import { computeGrades } from '../../../../cli/class/grades/compute-grades.ts'
 import { dayMs, parseTimestamp } from '../../../../cli/class/roster/timestamps.ts'
@@ -131,8 +131,16 @@ describe('computeGrades', () => {
   } {
     const names = Object.keys(submissions)
     const late = { share: 0.1, unit: dayMs, most: 0.5 }
-    const judgedBy = { grader: '', key: null }
-    const terms: ClassTerms = { labs: [gossip.id], roster, due, late, submissions: names, shard: '1/1', judgedBy }
+    const gradedWith = { grader: '', key: null }
+    const settings: ClassSettings = {
+      labs: [gossip.id],
+      roster,
+      due,
+      late,
+      submissions: names,
+      shard: '1/1',
+      gradedWith,
+    }
     const labSubmissions = names.map((submission) => ({
       ...{ submission, lab: gossip.id, files: [{ path: 'gossip.ts', text: submission }] },
       writtenAt: new Date(at(submissions[submission]![0])).toISOString(),
@@ -142,7 +150,7 @@ describe('computeGrades', () => {
         gossip,
         all.slice(0, submissions[name]![1]).map((task) => ({ task, status: 'passed' })),
       )
-    const result = computeGrades({ terms, labSubmissions, report, findMaxPoints: () => 100 })
+    const result = computeGrades({ settings, labSubmissions, report, findMaxPoints: () => 100 })
     const unmatched = result.unmatched.map(({ name }) => name)
     return { ...result, unmatched, of: (id) => result.all.find((grade) => grade.student.id === id)! }
   }

@@ -324,13 +324,13 @@ describe('the summary before grading', () => {
     const own = { 'ann/gossip.ts': ann, 'bob/gossip.ts': bob }
     const { labs: _, ...request } = writeClass(folder, own, plainRoster)
     const { term, summary } = await planGrading(request)
-    const { labs } = term.terms
+    const { labs } = term.settings
     expect(labs).toEqual(['03-gossip'])
     expect(summary).toContain(
       'Found work for 03-gossip (2 students). Other labs will be skipped. To choose the labs yourself, use --labs.',
     )
     expect(
-      (await planGrading({ ...writeClass(folder, own, plainRoster), labs: 'gossip,dos' })).term.terms.labs,
+      (await planGrading({ ...writeClass(folder, own, plainRoster), labs: 'gossip,dos' })).term.settings.labs,
     ).toEqual(['03-gossip', '08-dos'])
   })
 

@@ -12,16 +12,16 @@ const listReviews = ({ grades }: FinalGrades): string[] =>
   grades.reviews.map(({ student, lab }) => `${student.id} ${lab}`)
 
 it.each([
-  ['class.yaml', [40, 30]],
-  [undefined, [80, 60]],
-])('remembers percentages with a class file, and points without one (%s)', (classFile, scores) => {
-  const { rows } = gradeTerm([labAssignment('week', [gossip, partitions])], submitted, { terms: { classFile } })
+  [true, [40, 30]],
+  [false, [80, 60]],
+])('remembers percentages with a term grade, and points without one (%s)', (hasTermGrade, scores) => {
+  const { rows } = gradeTerm([labAssignment('week', [gossip, partitions])], submitted, { settings: { hasTermGrade } })
   expect(rows.map(({ score }) => score)).toEqual(scores)
 })
 
-it("remembers an exam's rounded score after the labs' scores", () => {
+it("remembers an exam's exact score after the labs' scores", () => {
   const [ann, bob] = gradeTerm([exam('midterm', { ann: 10 / 3 }), week], submitted).rows
-  expect(ann.parts).toMatchObject([{ lab: gossip }, { lab: 'midterm', score: 3.33, isGraded: true }])
+  expect(ann.parts).toMatchObject([{ lab: gossip }, { lab: 'midterm', score: 10 / 3, isGraded: true }])
   expect(bob.parts).toMatchObject([{ lab: gossip }, { lab: 'midterm', score: null, isGraded: false }])
 })
 
@@ -35,15 +35,15 @@ describe('a grade on the platform', () => {
 
   it.each(['class.yaml', undefined])('replaces our score, with halves rounded up (class file: %s)', (classFile) => {
     const { sheet } = parseRoster(canvas, 'canvas.csv')
-    const terms = classFile === undefined ? { classFile, sheet } : { classFile }
-    const final = gradeTerm([labAssignment('week', [gossip], { terms: { sheet } })], submitted, { terms })
+    const settings = classFile === undefined ? { classFile, sheet } : { classFile }
+    const final = gradeTerm([labAssignment('week', [gossip], { settings: { sheet } })], submitted, { settings })
     expect(final.term.students.map(({ grade }) => grade)).toEqual([80, 32.04])
     expect(listReviews(final)).toEqual(['bob 03-gossip'])
   })
 
   it('is kept instead of a zero for a student without work', () => {
     const { sheet } = parseRoster(canvas, 'canvas.csv')
-    const { grades } = gradeTerm([labAssignment('week', [gossip], { terms: { sheet } })], [])
+    const { grades } = gradeTerm([labAssignment('week', [gossip], { settings: { sheet } })], [])
     expect(grades.all.map(({ parts }) => parts[0])).toMatchObject([{ score: 0 }, { score: null, entered: '64.07' }])
   })
 })
@@ -67,7 +67,9 @@ describe('the review list', () => {
   it("has a score that's lower than a teammate's, whom it names", () => {
     const roster = [studentOf('ann', { group: 'red' }), studentOf('bob', { group: 'red', name: 'Bob Birch' })]
     const manualGrades = [manualGrade('bob', gossip, 81)]
-    const { grades } = gradeTerm([labAssignment('week', [gossip], { terms: { roster } })], submitted, { manualGrades })
+    const { grades } = gradeTerm([labAssignment('week', [gossip], { settings: { roster } })], submitted, {
+      manualGrades,
+    })
     expect(grades.reviews).toMatchObject([
       { student: { id: 'ann' }, reasons: ['Bob Birch (bob), who is also in group red, has 81 points, set by hand'] },
     ])

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import { countedLabSubmissions } from '../../../../cli/class/term/lab-grades.ts'
-import { studentOf, termsOf } from '../../support/class-data.ts'
+import { studentOf, settingsOf } from '../../support/class-data.ts'
 import { discovery, due, gossip, gradeTerm, labAssignment, partitions, work } from '../../support/term-data.ts'
 
 const first = labAssignment('first', [gossip])
@@ -10,8 +10,8 @@ const second = labAssignment('second', [discovery, partitions])
 it("counts only the class's labs and submissions, including their earlier versions", () => {
   const counted = [work('ann', gossip), work('ann v1', gossip, { supersededBy: 'ann' })]
   const labSubmissions = [...counted, work('bob', gossip), work('ann', partitions)]
-  const terms = termsOf({ labs: [gossip], submissions: ['ann'] })
-  expect(countedLabSubmissions({ terms, labSubmissions })).toEqual(counted)
+  const settings = settingsOf({ labs: [gossip], submissions: ['ann'] })
+  expect(countedLabSubmissions({ settings, labSubmissions })).toEqual(counted)
 })
 
 it("adds up each student's assignments, with the labs in course order", () => {
@@ -33,7 +33,7 @@ it('keeps an undated submission when a later assignment has none', () => {
 it("doesn't apply one assignment's extension to another", () => {
   const roster = [studentOf('ann', { extension: { by: dayMs } }), studentOf('bob')]
   const submitted = [gossip, partitions].map((lab) => work('ann', lab, { points: 50, daysLate: 1 }))
-  const { grades } = gradeTerm([labAssignment('first', [gossip], { terms: { roster } }), second], submitted)
+  const { grades } = gradeTerm([labAssignment('first', [gossip], { settings: { roster } }), second], submitted)
   expect(grades.all[0].parts.map(({ score }) => score)).toEqual([0, 50, 45])
 })
 
@@ -55,10 +55,10 @@ it('leaves excused assignments out of the total and its maximum', () => {
 })
 
 it('without a roster, gives 0 to a student who submitted only for another assignment', () => {
-  const terms = { roster: null }
-  const assignments = [gossip, partitions].map((lab) => labAssignment(lab, [lab], { terms }))
+  const settings = { roster: null }
+  const assignments = [gossip, partitions].map((lab) => labAssignment(lab, [lab], { settings }))
   const submitted = [work('bob', gossip, { points: 60 }), work('ann', partitions, { points: 40 })]
-  expect(gradeTerm(assignments, submitted, { terms }).grades.all).toMatchObject([
+  expect(gradeTerm(assignments, submitted, { settings }).grades.all).toMatchObject([
     { student: studentOf('ann'), parts: [{ score: 0 }, { score: 40 }] },
     { student: { id: 'bob' }, parts: [{ score: 60 }, { score: 0 }] },
   ])
@@ -69,7 +69,7 @@ it.each([
   [true, ['yan', 'zoe'], [true, true]],
 ])("drops only a settled assignment's questions, unless this run has --anyway (%s)", (anyway, unmatched, questions) => {
   const assignments = [
-    labAssignment('first', [gossip], { terms: { anyway: true } }),
+    labAssignment('first', [gossip], { settings: { anyway: true } }),
     labAssignment('second', [partitions]),
   ]
   const submitted = [gossip, partitions].flatMap((lab) => [
@@ -77,12 +77,12 @@ it.each([
     work('bob', lab, { points: 100 }),
   ])
   const strays = [work('yan', gossip), work('zoe', partitions)]
-  const { grades } = gradeTerm(assignments, [...submitted, ...strays], { terms: { anyway } })
+  const { grades } = gradeTerm(assignments, [...submitted, ...strays], { settings: { anyway } })
   expect(grades.unmatched.map(({ name }) => name)).toEqual(unmatched)
   expect(grades.reviews.map(({ isQuestion }) => isQuestion)).toEqual(questions)
 })
 
 it("lists each submitter, and excuses nobody, if there's no roster and no lab assignment counts", () => {
-  const { grades } = gradeTerm([], [], { terms: { roster: null, submissions: ['ann', 'bob'] } })
+  const { grades } = gradeTerm([], [], { settings: { roster: null, submissions: ['ann', 'bob'] } })
   expect(grades.all).toMatchObject(['ann', 'bob'].map((id) => ({ student: { id }, isExcused: undefined })))
 })

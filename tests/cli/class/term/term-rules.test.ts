@@ -41,7 +41,10 @@ function grade(
   submitted: Work[],
   fields: Fields = {},
 ): FinalGrades {
-  return gradeTerm(assignments, submitted, { ...fields, terms: { ...fields.terms, rules: { ...noRules, ...rules } } })
+  return gradeTerm(assignments, submitted, {
+    ...fields,
+    settings: { ...fields.settings, rules: { ...noRules, ...rules } },
+  })
 }
 
 const annIn = ({ term }: FinalGrades) => term.students[0]!
@@ -57,7 +60,7 @@ describe('a drop', () => {
 
   it.each([
     ['excused', { excused: ['ann'] }],
-    ['pending', { terms: { labs: [] } }],
+    ['pending', { settings: { labs: [] } }],
     ['without a weight', { weight: 0 }],
   ])("doesn't take the only grade of a set whose other assignment is %s", (_, fields) => {
     const ann = annIn(grade(dropOne, [week(1), week(2, fields)], [late(discovery, 0, 40), late(gossip, 0)]))
@@ -70,8 +73,8 @@ describe('a late day', () => {
     ['after an extension', { roster: [studentOf('ann', { extension: { by: dayMs } }), studentOf('bob')] }, 3, 90],
     ['by 24 hours with an hourly rate', { late: { share: 0.01, unit: dayMs / 24, most: 1 } }, 1.25, 94],
     ["with the assignment's own rate", { late: { share: 1, unit: dayMs, most: 1 } }, 1, 100],
-  ])('moves the deadline %s', (_, terms, daysLate, score) => {
-    const final = grade({ freeDays: 1 }, [week(1, { terms })], [late(discovery, daysLate)])
+  ])('moves the deadline %s', (_, settings, daysLate, score) => {
+    const final = grade({ freeDays: 1 }, [week(1, { settings })], [late(discovery, daysLate)])
     expect(annIn(final)).toMatchObject({ lateDaysLeft: 0, assignments: [{ score, lateDays: 1 }] })
     expect(final.assignments[0].grades.all[0].score).toBe(score)
   })
@@ -79,16 +82,16 @@ describe('a late day', () => {
   it('lasts 25 hours when the clocks go back', () => {
     const saturday = Date.UTC(2027, 9, 30, 16)
     const submitted = [late(discovery, (saturday - due) / dayMs + 25 / 24)]
-    const terms = { timeZone: 'Europe/Berlin' }
-    const final = grade({ freeDays: 2 }, [week(1, { terms: { due: saturday } })], submitted, { terms })
+    const settings = { timeZone: 'Europe/Berlin' }
+    const final = grade({ freeDays: 2 }, [week(1, { settings: { due: saturday } })], submitted, { settings })
     expect(annIn(final).assignments[0].remarks).toEqual([
       '1 late day moved the deadline to 2027-10-31 18:00 Europe/Berlin',
     ])
   })
 
   it.each([
-    ['the penalty would stay at its maximum', { terms: { late: { share: 0.5, unit: dayMs, most: 0.5 } } }, []],
-    ['there is no penalty', { terms: { late: null } }, []],
+    ['the penalty would stay at its maximum', { settings: { late: { share: 0.5, unit: dayMs, most: 0.5 } } }, []],
+    ['there is no penalty', { settings: { late: null } }, []],
     ['the assignment has no weight', { weight: 0 }, []],
     ['the student is excused', { excused: ['ann'] }, []],
     ['the grade is manual', {}, [manualGrade('ann', discovery, 10)]],
@@ -104,7 +107,7 @@ describe('a late day', () => {
     const { sheet } = parseRoster(canvas, 'canvas.csv')
     const final = grade(
       { freeDays: 1 },
-      [week(2, { terms: { sheet } }), week(3)],
+      [week(2, { settings: { sheet } }), week(3)],
       [late(gossip, 1), late(partitions, 1, 50)],
     )
     expect(annIn(final).assignments).toMatchObject([
@@ -140,7 +143,7 @@ describe('a late day', () => {
     const roster = ['ann', 'bob'].map((id) => studentOf(id, { group: 'red' }))
     const final = grade(
       { freeDays: 1 },
-      [week(1), week(2, { terms: { roster } })],
+      [week(1), week(2, { settings: { roster } })],
       [late(discovery, 1), late(gossip, 1)],
     )
     expect(final.assignments[1].grades.all.map(({ score }) => score)).toEqual([90, 100])
@@ -153,7 +156,7 @@ describe('a late day', () => {
       studentOf('bob', { group: 'red', extension: { by: 86_400_000 } }),
     ]
     const submitted = [late(discovery, 1), late(gossip, 2)]
-    const final = grade({ freeDays: 1 }, [week(1, { weight: 20 }), week(2, { terms: { roster } })], submitted)
+    const final = grade({ freeDays: 1 }, [week(1, { weight: 20 }), week(2, { settings: { roster } })], submitted)
     expect(reasonsIn(final)).toEqual(['bob, who is also in group red, has 100 points, with a later deadline'])
   })
 
@@ -185,7 +188,7 @@ describe('a score that loses its late day', () => {
     [{}, 'week-1 lost 1 late day'],
   ])('stays on the review list with its cause when the command is repeated (%j)', (rules, cause) => {
     const first = after(grade({ freeDays: 1 }, [week(1)], submitted))
-    const assignments = [week(1), week(2, { weight: 20, ...('dropLowest' in rules && { terms: { late: null } }) })]
+    const assignments = [week(1), week(2, { weight: 20, ...('dropLowest' in rules && { settings: { late: null } }) })]
     const second = grade(rules, assignments, submitted, first)
     expect(reasonsIn(second)).toEqual([`the grade went down from 100, because ${cause}`])
     expect(reasonsIn(grade(rules, assignments, submitted, after(second, first)))).toEqual(reasonsIn(second))
@@ -261,7 +264,7 @@ it('names only the other assignments when one gets some of the late days that it
 it('spends no late days on an assignment that has no grade yet', () => {
   const final = grade(
     { freeDays: 1 },
-    [week(1), week(2, { terms: { labs: [] } })],
+    [week(1), week(2, { settings: { labs: [] } })],
     [work('ann', discovery, { daysLate: 1 })],
   )
   expect(annIn(final)).toMatchObject({ grade: null, lateDaysLeft: 1 })

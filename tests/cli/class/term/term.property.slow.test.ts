@@ -199,22 +199,6 @@ describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode
   })
 })
 
-it('writes the same weighted gradebook week by week as at the end', async () => {
-  const property = fc.asyncProperty(randomTerm, async (term) => {
-    const weekly = new TermRuns()
-    for (const stage of stages(term)) await weekly.gradeTerm('the file', stage)
-    const atEnd = new TermRuns()
-    await atEnd.gradeTerm('the file', term)
-    expect(weekly.read('gradebook.csv')).toBe(atEnd.read('gradebook.csv'))
-    const weights = term.reduce((sum, { weight }) => sum + weight, 0)
-    for (const id of students) {
-      const total = term.reduce((sum, week, i) => sum + week.weight * expectedScore(week, i, id), 0)
-      expect(Math.abs(Number(atEnd.byId('grade')[id]) - total / weights)).toBeLessThan(0.00501)
-    }
-  })
-  await fc.assert(property, cases(4))
-})
-
 it('gives the best grade that late days and a drop allow, week by week as at the end', async () => {
   const property = fc.asyncProperty(randomTerm, fc.integer({ min: 1, max: 4 }), async (term, freeDays) => {
     const rules: Rules = { freeDays, drops: 1 }

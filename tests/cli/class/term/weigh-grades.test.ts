@@ -36,8 +36,8 @@ it("computes the manual's example of a weighted grade", () => {
 
 it('weights assignments by their points by default, and skips omitted assignments and labs', () => {
   const assignments = [
-    labAssignment('week', [gossip, partitions], { terms: { labs: [gossip] } }),
-    labAssignment('dropped', [discovery], { isOmitted: true, terms: { labs: [] } }),
+    labAssignment('week', [gossip, partitions], { settings: { labs: [gossip] } }),
+    labAssignment('dropped', [discovery], { isOmitted: true, settings: { labs: [] } }),
     exam('midterm', {}),
   ]
   expect(gradeTerm(assignments, []).term.assignments).toMatchObject([{ weight: 100, labs: [gossip] }, { weight: 6 }])
@@ -54,7 +54,7 @@ it("reports each assignment's own penalty and submission time", () => {
 
 it("shows each student's own deadline, and no grade, before an assignment's first download", () => {
   const roster = [studentOf('ann'), studentOf('bob', { extension: { by: dayMs } })]
-  const { term } = gradeTerm([labAssignment('week', [gossip, partitions], { terms: { labs: [], roster } })], [])
+  const { term } = gradeTerm([labAssignment('week', [gossip, partitions], { settings: { labs: [], roster } })], [])
   expect(term.assignments).toMatchObject([{ isGraded: false, labs: [gossip, partitions], weight: 200 }])
   expect(term.students).toMatchObject([
     { grade: null, assignments: [{ status: 'pending', deadline: due, remarks: [] }] },

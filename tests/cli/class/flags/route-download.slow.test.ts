@@ -1,8 +1,5 @@
 /** Grades a second week with flags, into the first week's results. */
-import { join } from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
 import { expect, it } from 'vitest'
-import { readStoredClass } from '../../../../cli/class/history/stored-class.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { gossipWith } from '../../support/graded-class.ts'
 
@@ -60,18 +57,4 @@ it("asks before applying a saved option to a new lab in last week's directory", 
   const runs = await afterFirstWeek()
   await expect(runs.grade('first', nextLab, secondWeek)).rejects.toThrow('Which labs is the new deadline for?')
   await expect(runs.grade('first', {}, { labs: 'none' })).rejects.toThrow('04-partitions, which would be late')
-})
-
-it("turns an earlier release's deadlines into assignments, each with its own extensions", async () => {
-  const runs = await afterFirstWeek()
-  await runs.grade('second', nextLab, secondWeek)
-  const { terms } = readStoredClass(runs.out)!
-  const extended = [{ ...terms.roster![0], extension: { by: 86_400_000 } }]
-  const otherDeadlines = [{ labs: ['03-gossip'], due: Date.UTC(2026, 10, 10), late: terms.late, extended }]
-  const database = new DatabaseSync(join(runs.out, 'class.sqlite'))
-  database.exec('DROP TABLE assignments')
-  database.prepare('UPDATE terms SET json = ?').run(JSON.stringify({ ...terms, otherDeadlines }))
-  database.close()
-  await runs.grade('second', {}, secondWeek)
-  expect(runs.labScores('ann')).toEqual([9, 15])
 })

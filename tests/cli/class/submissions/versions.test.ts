@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest'
-import {
-  reasonToKeep,
-  withNewestChallenge,
-  withReplacedVersions,
-  withSkippedDownload,
-} from '../../../../cli/class/history/choose-version.ts'
 import { contentHash } from '../../../../cli/class/submissions/lab-submission.ts'
+import { arrangeVersions, reasonToKeep } from '../../../../cli/class/submissions/versions.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 
@@ -62,16 +57,9 @@ test("a starter that was stored as work isn't kept", () => {
   expect(reasonToKeep(stored, version('', { missing: 'untouched' }))).toBeUndefined()
 })
 
-test('no replaced version comes back, unless the student saves it again', () => {
-  const stored = ['a', 'b', 'c'].map((text) => version(text)).reduce(withReplacedVersions)
-  const downloads = [version('a'), version('b'), version('c'), version('a', { writtenAt: at(1) })]
-  expect(downloads.map((each) => reasonToKeep(stored, each))).toEqual(['older', 'older', undefined, undefined])
-  expect(withSkippedDownload(stored, version('a'))).toEqual(stored)
-})
-
 test("a losing download's possible work is listed once, after the stored version's", () => {
   const download = version('b', { trouble: 'too big', skipped: ['a PDF'] })
-  const { skipped } = [download, download].reduce(withSkippedDownload, version('a', { skipped: ['a RAR'] }))
+  const [{ skipped }] = arrangeVersions([version('a', { skipped: ['a RAR'] }), download, download])
   expect(skipped).toEqual(['a RAR', 'in a later download, too big', 'in a later download, a PDF'])
 })
 
@@ -82,10 +70,9 @@ test.each([
   [{ trouble: 'too big', writtenAt: at(99) }, { writtenAt: at(0) }, 'downloaded'],
 ])('of the challenges %j and %j, the %s one counts', (before, after, expected) => {
   const stored = version('a', { challenge: version('stored', before) })
-  const { files, challenge } = withNewestChallenge(
+  const [{ files, challenge }] = arrangeVersions([
     stored,
-    stored,
-    version('b', { challenge: version('downloaded', after) }),
-  )
+    version('b', { missing: 'absent', challenge: version('downloaded', after) }),
+  ])
   expect([files[0].text, challenge.files[0].text]).toEqual(['a', expected])
 })

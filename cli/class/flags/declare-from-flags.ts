@@ -1,29 +1,31 @@
-import { resolve } from 'node:path'
+import { existsSync, realpathSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { readKey } from '../../grading/key.ts'
 import { readManifests } from '../../grading/lab/manifest.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
 import { inputRequiredError, UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
 import type { GradingRequest } from '../grade-options.ts'
-import { followRenamedUploads } from '../history/follow-uploads.ts'
 import { identifyStudents } from '../history/identify-students.ts'
+import { OwnedFiles } from '../outputs/owned-files.ts'
 import { checkEncoding, checkZone, parseDateOption, parseDateOrder, parseLabList } from '../parse-options.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
 import { readRoster } from '../roster/read-roster.ts'
 import type { Roster, RosterOptions } from '../roster/roster.ts'
 import { parseLateRule } from '../grades/late-rule.ts'
-import { optionsToSave, withSavedOptions } from '../saved-options.ts'
 import { findUngraded } from '../submissions/other-work.ts'
-import { labAssignments, type StoredTerm } from './assignment.ts'
-import type { Declaration, RunInputs } from './declaration.ts'
-import { describeTime } from './format-time.ts'
+import { labAssignments, type StoredTerm } from '../term/assignment.ts'
+import type { GradingDeclaration, RunInputs } from '../term/declaration.ts'
+import { describeTime } from '../term/format-time.ts'
+import { followRenamedUploads } from './follow-uploads.ts'
 import { routeDownload, type Routing } from './route-download.ts'
+import { optionsToSave, withSavedOptions } from './saved-options.ts'
 
 /** Declares a class from the flags for one download, the options saved by the last run, and the stored assignments. */
-export async function declareFromFlags(flags: GradingRequest, run: RunInputs): Promise<Declaration> {
+export async function declareFromFlags(flags: GradingRequest, run: RunInputs): Promise<GradingDeclaration> {
   const { earlier } = run
   rejectDeclaredClass(earlier)
-  const { request, remarks } = withSavedOptions(flags)
+  const { request, remarks } = withSavedOptions(flags, earlier?.settings.savedOptions)
   const { columns, encoding, timeZone: zone } = request
   checkZone(zone)
   checkEncoding(encoding)
@@ -34,6 +36,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
   const labs = readManifests().map(({ id }) => id)
   const rosterOptions = { columns, labs, encoding, zone, order, due }
   const rows = request.roster === undefined ? undefined : readFlagsRoster(request.roster, rosterOptions, flags)
+  if (rows !== undefined) checkRosterPath(resolve(request.roster!), rows, run)
   const roster = rows && { ...rows, students: identifyStudents(earlier, rows.students) }
   const hasOwnDeadlines = roster?.students.some(({ extension }) => extension !== undefined && 'until' in extension)
   if (late !== null && due === null && hasOwnDeadlines !== true) {
@@ -60,16 +63,18 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
   return {
     earlier: renamed,
     settings: {
-      roster: download.terms.roster,
+      roster: download.settings.roster,
       due,
       late,
       timeZone: zone,
-      asked: optionsToSave(request),
+      inputs: [],
+      savedOptions: optionsToSave(request),
       ...(roster?.sheet && { sheet: roster.sheet }),
     },
     key,
-    assignments: routing.updates,
-    downloads: [{ assignment: routing.current.name, download, locate: (error) => error }],
+    dateOrder: order,
+    assignments: routing.assignments,
+    downloads: [{ assignment: routing.current.name, download, label: '', locate: (error) => error }],
     answers: new Map(),
     remarks: [...describeDeadlines(earlier, routing, zone), ...remarks],
   }
@@ -77,7 +82,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
 
 /** Throws if a class file declares the class, because flags can't express its weights, exams, and imported grades. */
 export function rejectDeclaredClass(earlier: StoredTerm | undefined): void {
-  const file = earlier?.terms.classFile
+  const file = earlier?.settings.classFile
   if (file === undefined) return
   throw new UsageError(
     `These results belong to the class file ${file}.`,
@@ -95,16 +100,30 @@ function readFlagsRoster(path: string, options: RosterOptions, flags: GradingReq
   }
 }
 
+/** Throws if the instructor's roster is at a path that we write to, since every later run needs to read it again. */
+function checkRosterPath(path: string, { sheet }: Roster, { out, earlier }: RunInputs): void {
+  const directory = new OwnedFiles(out, earlier?.history.fileHashes ?? {})
+  const isRoster = (file: string): boolean =>
+    existsSync(file) && realpathSync.native(file) === realpathSync.native(path)
+  const names = ['gradebook.csv', ...(sheet === undefined ? [] : [`gradebook-${sheet.platform}.csv`])]
+  const clash = names.find((name) => !directory.isOurs(name) && isRoster(join(out, name)))
+  if (clash === undefined) return
+  throw new UsageError(
+    `The roster ${path} would be overwritten, because Peerlab writes its own ${clash} there.`,
+    'Rename the roster, and pass the new name to --roster.',
+  )
+}
+
 /** If this week's download replaced last week's, the saved deadline would make its new lab late. */
 function confirmSavedDeadline(
-  { terms, labSubmissions }: ReadDownload,
+  { settings, labSubmissions }: ReadDownload,
   { newLabs }: Routing,
   { due }: GradingRequest,
 ): void {
   const isLate = labSubmissions.some(
-    ({ lab, firstSubmitted }) => newLabs.includes(lab) && (firstSubmitted?.at ?? 0) > (terms.due ?? Infinity),
+    ({ lab, firstSubmitted }) => newLabs.includes(lab) && (firstSubmitted?.at ?? 0) > (settings.due ?? Infinity),
   )
-  if (!isLate || terms.late === null) return
+  if (!isLate || settings.late === null) return
   throw inputRequiredError(
     `This download has the first work on ${newLabs.join(', ')}, which would be late under the previous run's --due ${due}.`,
     'Pass its own deadline with --due, or repeat that one to confirm it.',
@@ -112,30 +131,30 @@ function confirmSavedDeadline(
 }
 
 /** If the new deadline is meant for a lab that the saved --labs leaves out, it would replace last week's deadline. */
-function confirmSavedLabs({ terms, otherWork }: ReadDownload, earlier: StoredTerm): void {
-  if (terms.due === earlier.terms.due) return
+function confirmSavedLabs({ settings, otherWork }: ReadDownload, earlier: StoredTerm): void {
+  if (settings.due === earlier.settings.due) return
   const skipped = [...findUngraded(otherWork, earlier.labSubmissions).keys()].filter(
     (lab) => !labAssignments(earlier).some(({ labs }) => labs.includes(lab)),
   )
   if (skipped.length === 0) return
   throw inputRequiredError(
     `This download has work on ${skipped.join(', ')}, which the previous run's --labs leaves out. Which labs is the new deadline for?`,
-    `To add an assignment, use --labs ${[...terms.labs, ...skipped].join(',')}. To move the old deadline, use --labs ${terms.labs.join(',')}.`,
+    `To add an assignment, use --labs ${[...settings.labs, ...skipped].join(',')}. To move the old deadline, use --labs ${settings.labs.join(',')}.`,
   )
 }
 
 function describeDeadlines(
   earlier: StoredTerm | undefined,
-  { updates, current }: Routing,
+  { assignments, current }: Routing,
   zone: string | undefined,
 ): string[] {
   const describe = (due: number | null): string => (due === null ? 'none' : describeTime(due, zone))
-  return updates.flatMap((update) => {
-    const { labs, due } = update.downloads[0]!.terms
+  return assignments.flatMap((assignment) => {
+    const { labs, due } = assignment.settings
     if (labs.length === 0) return []
-    if (update !== current)
+    if (assignment !== current)
       return `Keeping the earlier deadline (${describe(due)}), late penalty, and extensions for ${labs.join(', ')}.`
-    const before = labAssignments(earlier).find(({ name }) => name === update.name)?.terms
+    const before = labAssignments(earlier).find(({ name }) => name === assignment.name)?.settings
     if (before === undefined || before.due === due) return []
     return `Changing the deadline for ${labs.join(', ')} from ${describe(before.due)} to ${describe(due)}.`
   })

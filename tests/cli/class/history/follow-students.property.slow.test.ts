@@ -1,13 +1,10 @@
 /** Tests that a class's grades don't depend on how its work was split into downloads and shards. */
 import { expect, it } from 'vitest'
-import { carryOver } from '../../../../cli/class/history/carry-over.ts'
 import { latestManualGrades } from '../../../../cli/class/history/follow-students.ts'
-import type { StoredClass } from '../../../../cli/class/history/history.ts'
 import { matchRosters } from '../../../../cli/class/history/match-rosters.ts'
-import { countedLabSubmissions } from '../../../../cli/class/term/lab-grades.ts'
 import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import { labSubmissionOf, studentOf, termsOf } from '../../support/class-data.ts'
+import { studentOf } from '../../support/class-data.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { gossip, gossipWith } from '../../support/graded-class.ts'
 
@@ -22,30 +19,6 @@ const events = fc.uniqueArray(event, { minLength: 3, maxLength: 8, selector: ({ 
 function latestOf<Event extends { student: string; lab: string; at: string }>(all: readonly Event[]): Set<Event> {
   return new Set(all.filter((a) => !all.some((b) => b.student === a.student && b.lab === a.lab && b.at > a.at)))
 }
-
-it("keeps each student's newest version of each lab, in whatever order the downloads are graded", () => {
-  const property = fc.property(events, fc.constantFrom('handedInAt', 'writtenAt'), (uploads, timeField) => {
-    let stored: StoredClass | undefined
-    for (const { student, lab, at } of uploads) {
-      stored = carryOver(stored, {
-        path: at,
-        terms: termsOf({ labs, roster, submissions: [student], owners: [[student, [student]]] }),
-        labSubmissions: labs.map((each) =>
-          each === lab
-            ? labSubmissionOf(student, { lab, files: [{ path: 'lab.ts', text: at }], [timeField]: at })
-            : labSubmissionOf(student, { lab: each, files: [], missing: 'absent', trouble: 'missing' }),
-        ),
-      })
-    }
-    const owners = new Map(stored!.terms.owners)
-    const newest = countedLabSubmissions(stored!).filter(({ supersededBy }) => supersededBy === undefined)
-    const kept = newest.flatMap(({ submission, lab, files }) =>
-      files.map(({ text }) => ({ student: owners.get(submission)?.join(), lab, at: text })),
-    )
-    expect(new Set(kept)).toEqual(latestOf(uploads))
-  })
-  fc.assert(property, cases(25))
-})
 
 it('keeps the latest manual grade for each student and lab', () => {
   const property = fc.property(events, (all) => {

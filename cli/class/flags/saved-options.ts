@@ -1,9 +1,6 @@
-import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { gradeOptionList, toFlag, type GradingRequest, type OptionName, type SavedOptions } from './grade-options.ts'
-import { inputRequiredError } from '../shared/failure.ts'
-import { reconstructOptions } from '../compat/reconstruct-options.ts'
-import { ClassState, stateFile } from './history/state.ts'
+import { resolve } from 'node:path'
+import { gradeOptionList, toFlag, type GradingRequest, type OptionName, type SavedOptions } from '../grade-options.ts'
+import { inputRequiredError } from '../../shared/failure.ts'
 
 /** Options that only make sense with a parent option, so we drop them when the parent is cleared. */
 const dependentOptions = { roster: ['columns', 'encoding', 'dateOrder'], late: ['lateMax'] } as const
@@ -24,13 +21,17 @@ export function optionsToSave(request: GradingRequest): SavedOptions {
  * Fills in omitted options from the previous run in the same results directory, so that repeating a command gives the
  * same grades. The value `none` clears a saved option. A different download may be for a different assignment, so in
  * that case we first ask the instructor to confirm the options that affect every grade.
+ *
+ * @param before an empty string means that the option was set, but we don't know its value
  */
-export function withSavedOptions(cliOptions: GradingRequest): {
+export function withSavedOptions(
+  cliOptions: GradingRequest,
+  before: Partial<SavedOptions> | undefined,
+): {
   readonly request: GradingRequest
   /** Lines that tell the instructor which options were reused. */
   readonly remarks: readonly string[]
 } {
-  const before = readPreviousOptions(cliOptions.out)
   const isCleared = ([, value]: readonly [string, unknown]): boolean => value === 'none'
   const explicit: GradingRequest = {
     submissions: cliOptions.submissions,
@@ -72,20 +73,5 @@ export function withSavedOptions(cliOptions: GradingRequest): {
             `Reusing options from the previous run: ${names.join(' ')}`,
             'To clear an option, set it to "none", as in --due none.',
           ],
-  }
-}
-
-type PreviousOptions = { -readonly [name in keyof SavedOptions]?: SavedOptions[name] }
-
-/** An empty string means that the option was set, but we don't know its value. */
-function readPreviousOptions(out: string | undefined): PreviousOptions | undefined {
-  const path = join(resolve(out ?? ''), stateFile)
-  if (out === undefined || out === '' || !existsSync(path)) return undefined
-  const state = ClassState.open(path)
-  try {
-    const { terms } = state
-    return terms === undefined ? undefined : (terms.asked ?? reconstructOptions(terms))
-  } finally {
-    state.close()
   }
 }

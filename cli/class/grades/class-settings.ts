@@ -11,7 +11,7 @@ import type { TermRules } from '../term/term-rules.ts'
  *
  * This is stored as JSON, so its field names must not change.
  */
-export interface ClassTerms {
+export interface ClassSettings {
   /** The lab IDs, in course order. */
   readonly labs: readonly string[]
   /** Null if there's no roster, in which case each submission counts as one student. */
@@ -21,10 +21,15 @@ export interface ClassTerms {
   readonly late: LateRule | null
   /** The IANA time zone to show times in. Default: UTC. */
   readonly timeZone?: string | undefined
-  /** The absolute path of the class file, if one declares the assignments. */
-  readonly classFile?: string
-  /** The absolute paths of the CSV files that the class file reads. Absent in earlier releases. */
-  readonly inputs?: readonly string[]
+  /**
+   * Whether the assignments are weighted into a term grade, in which case each has its own directory and its own file for
+   * the platform. If not, the results add up the labs' points.
+   */
+  readonly hasTermGrade?: boolean
+  /** The path of the class file, if there is one. */
+  readonly classFile?: string | undefined
+  /** The paths of the CSV files that every run reads. Absent in earlier releases. */
+  readonly inputs?: readonly string[] | undefined
   /** The class file's drops, late days, and letters. Absent if it has none. */
   readonly rules?: TermRules | undefined
   /** The names of all submissions, across every shard. */
@@ -32,8 +37,8 @@ export interface ClassTerms {
   /** The IDs of each submission's students. Absent without a roster, and in earlier releases. */
   readonly owners?: readonly (readonly [submission: string, ids: readonly string[]])[]
   /**
-   * Set if the roster is a gradebook export that the platform can import again with our grades filled in. With a class
-   * file, the class's own is for the term grade.
+   * Set if the roster is a gradebook export that the platform can import again with our grades filled in. The class's
+   * own is for the term grade, if it has one.
    */
   readonly sheet?: ImportSheet
   /** Unmatched submissions, with the IDs of the students that each might belong to. Absent in earlier releases. */
@@ -48,9 +53,9 @@ export interface ClassTerms {
    */
   readonly returns?: readonly (readonly [submission: string, to: string])[]
   /** The command-line options, which we reuse if a later run omits them. */
-  readonly asked?: SavedOptions
+  readonly savedOptions?: Partial<SavedOptions> | undefined
   /** A summary of the submissions that were found, as sentences. Absent in earlier releases. */
-  readonly account?: readonly string[]
+  readonly summary?: readonly string[] | undefined
   /** Whether the run was meant to prepare oral exams. Absent in earlier releases. */
   readonly oralExams?: boolean
   /** The revisions of the labs that this class was given. Absent in earlier releases. */
@@ -58,5 +63,5 @@ export interface ClassTerms {
   /** The shard, such as `2/5`, or `1/1` for an unsharded class. */
   readonly shard: string
   /** The digest of the grading code and the ID of the key. The key is null if only the public tests ran. */
-  readonly judgedBy: { readonly grader: string; readonly key: string | null }
+  readonly gradedWith: { readonly grader: string; readonly key: string | null }
 }

@@ -1,0 +1,85 @@
+/** Keeps every version of a student's code with the time that it was submitted, so that the best one can count. */
+import { isStarterText } from '../../grading/lab/is-starter-text.ts'
+import { findManifest } from '../../grading/lab/manifest.ts'
+import { contentHash, isGradable, workKey, type LabSubmission, type SubmittedFile } from './lab-submission.ts'
+
+/** Why a version stays the newest, even though a later download has the same submission. */
+export type KeepReason = 'absent' | 'unclear' | 'unusable' | 'older'
+
+/** Copying a directory sets file times in arbitrary order, so a smaller difference doesn't show which file is newer. */
+const fileTimeToleranceMs = 60_000
+
+/**
+ * Returns each submission's newest version of each lab, followed by the earlier ones under names of their own.
+ *
+ * @param work in the order of its downloads
+ */
+export function arrangeVersions(work: readonly LabSubmission[]): LabSubmission[] {
+  return [...Map.groupBy(work, workKey).values()].flatMap((versions) => {
+    const newest = versions.reduce(chooseNewer)
+    return newest.trouble === undefined ? [newest, ...earlierVersions(newest, versions)] : newest
+  })
+}
+
+/** The inverse of {@link arrangeVersions}. */
+export function listVersions(arranged: readonly LabSubmission[]): LabSubmission[] {
+  const earlier = arranged.flatMap(({ supersededBy, ...work }) =>
+    supersededBy === undefined ? [] : { ...work, submission: supersededBy },
+  )
+  return [...earlier, ...arranged.filter(({ supersededBy }) => supersededBy === undefined)]
+}
+
+/** Returns undefined if the version from the later download is the newer one. */
+export function reasonToKeep(earlier: LabSubmission, later: LabSubmission): KeepReason | undefined {
+  if (earlier.trouble !== undefined || contentHash(earlier) === contentHash(later)) return undefined
+  if (earlier.undecided !== undefined && later.trouble === undefined) return undefined
+  // Early releases stored unmodified starter code as if it were the student's work.
+  const isStarter = ({ text }: SubmittedFile): boolean => isStarterText(text, findManifest(earlier.lab))
+  if (later.missing === 'untouched' && earlier.files.every(isStarter)) return undefined
+  if (later.missing === 'unclear') return 'unclear'
+  if (later.missing !== undefined) return 'absent'
+  if (later.trouble !== undefined) return 'unusable'
+  return !later.isChosen && isOlder(later, earlier) ? 'older' : undefined
+}
+
+/** Chooses the lab and its challenge separately, because an upload may contain either one alone. */
+function chooseNewer(earlier: LabSubmission, later: LabSubmission): LabSubmission {
+  const newer = reasonToKeep(earlier, later) === undefined ? later : withSkippedDownload(earlier, later)
+  const { challenge } = hasNewerChallenge(later, earlier) ? later : earlier
+  return challenge === undefined ? newer : { ...newer, challenge }
+}
+
+/** Records the possible work in a later download whose version of the lab has lost. */
+function withSkippedDownload(work: LabSubmission, { missing, trouble, skipped = [] }: LabSubmission): LabSubmission {
+  const reasons = [missing === undefined || missing === 'unclear' ? (trouble ?? []) : [], skipped].flat()
+  if (reasons.length === 0) return work
+  const added = reasons.map((reason) => `in a later download, ${reason}`)
+  return { ...work, skipped: [...new Set([...(work.skipped ?? []), ...added])] }
+}
+
+function hasNewerChallenge(later: LabSubmission, earlier: LabSubmission): boolean {
+  if (later.challenge === undefined) return false
+  if (earlier.challenge === undefined || earlier.challenge.trouble !== undefined) return true
+  if (later.challenge.trouble !== undefined) return false
+  return !isOlder({ ...later, ...later.challenge }, { ...earlier, ...earlier.challenge })
+}
+
+function isOlder(a: LabSubmission, b: LabSubmission): boolean {
+  if (a.handedInAt !== undefined && b.handedInAt !== undefined && a.handedInAt !== b.handedInAt) {
+    return Date.parse(a.handedInAt) < Date.parse(b.handedInAt)
+  }
+  // The download still contains the other version, but another candidate has won.
+  if (a.alternatives?.includes(contentHash(b)) === true) return false
+  if (a.writtenAt === undefined || b.writtenAt === undefined) return false
+  return Date.parse(a.writtenAt) < Date.parse(b.writtenAt) - fileTimeToleranceMs
+}
+
+/** Of the versions with the same code, only the one that was submitted first matters. */
+function earlierVersions(newest: LabSubmission, versions: readonly LabSubmission[]): LabSubmission[] {
+  const time = ({ firstSubmitted }: LabSubmission): number => firstSubmitted?.at ?? 0
+  const oldestFirst = [newest, ...versions.filter(isGradable)].sort((a, b) => time(a) - time(b))
+  return [...Map.groupBy(oldestFirst, contentHash)].flatMap(([hash, [first]]) => {
+    const submission = `${newest.submission} (version ${hash.slice(0, 8)})`
+    return first === newest ? [] : { ...first!, submission, supersededBy: newest.submission }
+  })
+}

@@ -1,0 +1,61 @@
+/** Covers what the random terms don't compare: the messages, and the instructor's own entries on the platform. */
+import { expect, it } from 'vitest'
+import { changesIn, ClassRuns } from '../../support/class-runs.ts'
+import { writeFiles } from '../../support/class.ts'
+import { gossipWith } from '../../support/graded-class.ts'
+
+const talk = (outOf: number): string => `roster: roster.csv
+letters: { A: 90, B: 80, C: 70, F: 0 }
+assignments:
+  talk: { grades: talks.csv, outOf: ${outOf} }`
+
+it('lists only the percentage that fell when the scale changes', async () => {
+  const runs = new ClassRuns('id\nann\nbob\ncem')
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,17\nbob,15\ncem,16' })
+  await runs.gradeFile(talk(20))
+  await runs.set('bob', '19', 'talk')
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,8.5\nbob,7.5\ncem,7' })
+  const result = await runs.gradeFile(talk(10))
+  expect(runs.byId('grade')).toEqual({ ann: '85', bob: '95', cem: '70' })
+  expect(changesIn(result)).toEqual(['cem: 80 → 70'])
+  expect(result.output.match(/went down.*/g)).toEqual(['went down from 8'])
+})
+
+it("replaces the points that Canvas exports for our letter, but not those for the instructor's", async () => {
+  const canvas = (ann: string, bob: string): string =>
+    `Student,ID,Section,Letter grade (9)\nPoints Possible,,,10\nAnn,ann,A,${ann}\nBob,bob,A,${bob}`
+  const runs = new ClassRuns(canvas('', ''))
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,85\nbob,85' })
+  await runs.gradeFile(talk(100))
+  runs.setRoster(canvas('8.90', '7.90'))
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,92\nbob,92' })
+  await runs.gradeFile()
+  expect(runs.column('letters-canvas.csv', 'Letter grade (9)').slice(1)).toEqual(['A', '7.90'])
+})
+
+it('lists the places that still use two swapped IDs, and takes them as they are once they are confirmed', async () => {
+  const runs = new ClassRuns('id,name\n1,Ann Ash\n2,Bob Birch')
+  writeFiles(runs.path(''), {
+    'week/1/gossip.ts': gossipWith('deliver'),
+    'week/2/gossip.ts': gossipWith('spread'),
+    'times.csv': 'id,handed_in\n1,2026-11-01T10:00Z\n2,2026-11-02T10:00Z',
+    'talks.csv': 'id,grade\n1,10\n2,20',
+  })
+  await runs.gradeFile(`${talk(20)}
+  week: { labs: 03-gossip, due: 2026-11-02, submissions: week, roster: times.csv, extensions: { 1: 2 days } }`)
+  runs.setRoster('id,name,formerly\n2,Ann Ash,1\n1,Bob Birch,2')
+  const { exitCode, output } = await runs.gradeFile()
+  expect({ exitCode, grades: runs.byId('grade') }).toEqual({ exitCode: 1, grades: { 1: '', 2: '' } })
+  expect(output).toContain(`  Ann Ash (2), formerly 1: check their entries in
+    talks.csv (grade)
+    class.yaml, line 5 or times.csv (extension)
+    times.csv (submission time)
+    If these are right, change their "formerly" cell in the roster to "1 confirmed".`)
+
+  runs.setRoster('id,name,formerly\n2,Ann Ash,1 confirmed\n1,Bob Birch,2 confirmed')
+  expect(await runs.gradeFile()).toMatchObject({ exitCode: 0 })
+  expect({ talk: runs.byId('talk'), week: runs.byId('week') }).toEqual({
+    talk: { 1: '50', 2: '100' },
+    week: { 1: '15', 2: '10' },
+  })
+})
