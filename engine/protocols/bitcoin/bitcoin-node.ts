@@ -115,7 +115,10 @@ export class BitcoinNode<T extends NodeTable = AddressTable> implements Protocol
     if (message === undefined) return
     if (!isBitcoinMessage(message)) return this.#onMalformed(from, message)
     if (message.type === 'getaddr') return this.#exchange.onGetAddr(from)
-    const isTrusted = this.#links.to(from)!.kind !== 'incoming' || !this.#isAlarmed()
+    // A message that overtakes the end of the handshake opens the connection, which we may have closed right away.
+    const link = this.#links.to(from)
+    if (link === undefined) return
+    const isTrusted = link.kind !== 'incoming' || !this.#isAlarmed()
     if (!this.#exchange.onAddr(from, message, isTrusted)) this.#onMalformed(from, message)
   }
 

@@ -1,9 +1,20 @@
+import { LocalSubject } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import {
   isWorthItsPrice,
   keepsTheAttackerOut,
   keepsReachablePeers,
+  restartTimeMs,
+  runAttack,
 } from '../../../../labs/05-eclipse/contract/attack.ts'
+import { PeerTable } from '../../../../solutions/05-eclipse/peer-table.ts'
+
+test('an attack runs to its end when the victim closes a connection during the addr message that opened it', () => {
+  // With this seed, that happens after 11 minutes.
+  const spec = { scenario: 'eclipse', seed: 979_281, parameters: { size: 110, honest: 20, perGroup: 1 } }
+  const { run } = runAttack(spec, new LocalSubject({ PeerTable }))
+  expect(run.session.simulation.now).toBe(restartTimeMs - 1)
+})
 
 /**
  * Two networks with 40 trial restarts each. The attacker eclipses the victim in 4 + 8 = 12 of the 80 restarts, which is
