@@ -1,9 +1,12 @@
+import type { Address } from '../core/address.ts'
 import type { Message } from '../core/data.ts'
 import { groupBy } from '../core/group-by.ts'
+import type { Host } from '../core/host.ts'
 import { ProtocolError } from '../core/protocol-error.ts'
 import type { NodeLookup, SubstituteProtocol } from '../core/substitute.ts'
 import type { Millis } from '../core/time.ts'
 import { Trace, type TracedReport } from '../core/trace.ts'
+import { hostWithSend } from '../layers/host-with-send.ts'
 import { Run, type RunSpec } from '../scenarios/run.ts'
 import { SubjectError, SubjectGone, substituteWith } from './subject/subject-protocol.ts'
 import type { Subject, SubjectFailure } from './subject/subject.ts'
@@ -12,6 +15,8 @@ export interface SentPacket {
   readonly time: Millis
   readonly from: number
   readonly to: number
+  /** If the code under test sent the packet to an address that no node has, that address. */
+  readonly unassigned?: Address
   readonly message: Message
   /** The number of the event whose handler sent the packet. */
   readonly cause: number
@@ -103,7 +108,12 @@ export function recordRun(spec: RunSpec, create: SubstituteProtocol): Omit<RunRe
   const substitute: SubstituteProtocol = (host, setup) => {
     labNodes.add(setup.node)
     nodeOf = setup.nodeOf
-    return create(host, setup)
+    const send: Host['send'] = (address, message, options) => {
+      const index = sent.length
+      host.send(address, message, options)
+      if (sent[index]?.to === -1) sent[index] = { ...sent[index], unassigned: address }
+    }
+    return create(hostWithSend(host, send), setup)
   }
   run = new Run(spec, { substitute, observe: () => [trace, packetRecorder] })
   return {
