@@ -12,7 +12,8 @@ export async function checkAddresses(draw: Draw, node: number, harness: Harness<
   const spec = run(draw, 'three addresses', { relayLoses: node === alice ? 1 : 2, duration: 1200 })
   const baseline = harness.interpret(gather(spec, await harness.subject(), harness.class))
   const lost = baseline.circuitSent.find(({ from }) => from === other(node))
-  if (lost === undefined) return {}
+  // If the sender has a second copy on its way, that would compete with the replacement.
+  if (lost === undefined || baseline.circuitReceived.some(({ event }) => event.node === node)) return {}
   const addresses = targets.map((each) => (each < 0 ? 20 : baseline.run.session.simulation.addresses.addressOf(each)))
   const actions = [inject(Math.ceil(lost.time) + 1, lost.from, node, { ...lost.message, addresses } as Data)]
   return judgeCases([{ spec: { ...spec, actions }, properties: [probesEvenly(node)], isFullSize: true }], harness)

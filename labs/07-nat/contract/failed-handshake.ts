@@ -49,8 +49,8 @@ export function describeMissingAnswer(
   return brokenRule('nat/answer-connect', {
     should:
       type === 'punch-sync'
-        ? `${nodeLabel(node)}, the listener, should answer the reply with punch-sync`
-        : `${nodeLabel(node)}, the dialer, should reply to every punch-connect with its own`,
+        ? `${nodeLabel(node)}, the listener, should immediately answer the reply with punch-sync`
+        : `${nodeLabel(node)}, the dialer, should immediately reply to every punch-connect with its own`,
     but: 'it sent nothing',
     at: number,
     packet: { to: relay, message: type },

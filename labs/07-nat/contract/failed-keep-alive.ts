@@ -25,13 +25,13 @@ export function describeMissedKeepAlive(evidence: PunchEvidence, direct: TracedR
   })
 }
 
-/** Finds the first keep-alive that followed the previous one too closely. */
+/** Finds the first keep-alive that followed the previous one too closely to be explained by jitter. */
 export function findExtraKeepAlive(evidence: PunchEvidence): RuleFacts | undefined {
   for (const direct of peers.flatMap((node) => evidence.reportsOf(node, 'direct'))) {
     const keepAlives = listKeepAlives(evidence, direct)
     for (const [i, probe] of keepAlives.entries()) {
       const previous = keepAlives[i - 1]
-      if (previous === undefined || probe.time - previous.time >= evidence.options.keepAlive - 1) continue
+      if (previous === undefined || probe.time - previous.time > evidence.options.keepAlive / 2) continue
       const should = stateRule(evidence, direct.node)
       if (probe.cause === previous.cause)
         return {

@@ -332,24 +332,25 @@ export function costsAtMost(maxPackets: number): PunchProperty {
   return {
     title: `connecting and one minute of keep-alives take at most ${maxPackets} packets`,
     check(evidence) {
-      const { probes, reportsOf } = evidence
-      if (probes.length <= maxPackets) return undefined
-      const connectedAt = Math.max(...peers.map((node) => reportsOf(node, 'direct')[0]?.time ?? Infinity))
-      const later = probes.filter(({ time }) => time > connectedAt).length
-      return brokenRule(
-        'nat/cost',
-        findExtraKeepAlive(evidence) ?? {
-          should: `Connecting and a minute of keep-alives should take at most ${maxPackets} packets`,
-          but: `the peers sent ${probes.length}`,
-          note: `They sent ${later} after both had connected directly at ${ms(connectedAt)}.`,
-          at: probes[maxPackets]!.cause,
-        },
-      )
+      const count = countPackets(evidence)
+      if (count <= maxPackets) return undefined
+      const extra = findExtraKeepAlive(evidence)
+      return brokenRule('nat/cost', {
+        should: `Connecting and a minute of keep-alives should take at most ${maxPackets} packets`,
+        but: `the peers sent ${count}`,
+        at: evidence.probes.at(-1)!.cause,
+        ...(extra && { ...extra, note: `The peers sent ${count} packets, and the limit is ${maxPackets}.` }),
+      })
     },
-    measure: ({ probes }: PunchEvidence) => ({
-      name: 'Packets in one minute',
-      value: probes.length,
-      limit: maxPackets,
-    }),
+    measure: (evidence) => ({ name: 'Packets in one minute', value: countPackets(evidence), limit: maxPackets }),
   }
+}
+
+/** The number of probes that a peer repeats before its first reply depends on luck, so they and their replies are free. */
+function countPackets({ probes, reportsOf }: PunchEvidence): number {
+  const repeats = peers.flatMap((node) => {
+    const own = probes.filter(({ from, message }) => from === node && message.type === 'probe')
+    return own.filter(({ time }) => time > own[0]!.time && time < (reportsOf(node, 'direct')[0]?.time ?? 0))
+  })
+  return probes.length - 2 * repeats.length
 }

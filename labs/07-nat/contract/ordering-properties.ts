@@ -28,7 +28,7 @@ export const hearsEveryTalk: PunchProperty = {
   },
 }
 
-/** For runs with one circuit. A peer may ignore a copy, an outdated nonce, and anything after its punch has ended. */
+/** For runs with one circuit. A peer may ignore an outdated nonce, and anything after its punch has ended. */
 export const answersLatestConnect: PunchProperty = {
   title: answersConnect.title,
   check(evidence) {
@@ -37,9 +37,8 @@ export const answersLatestConnect: PunchProperty = {
     const due = circuitReceived.filter(({ event: { node, number }, message: { nonce } }) => {
       const hasReported = (name: string): boolean => reportsOf(node, name).some(({ cause }) => cause < number)
       const isPunching = hasReported('circuit') && !hasReported('direct') && !hasReported('relayed')
-      const first = circuitReceived.find(({ event, message }) => event.node === node && message.nonce === nonce)!
       const latest = requests.findLast(({ cause }) => cause < number)
-      return isPunching && first.event.number === number && nonce === latest?.message.nonce
+      return isPunching && nonce === latest?.message.nonce
     })
     return answersConnect.check({ ...evidence, circuitReceived: due })
   },

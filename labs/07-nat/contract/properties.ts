@@ -141,8 +141,10 @@ export const answersConnect: PunchProperty = {
   check(evidence) {
     const { circuitReceived, circuitSent, inboundDials } = evidence
     for (const { event, message, isHonest } of circuitReceived) {
-      if (message.type !== 'punch-connect') continue
       const { node, number } = event
+      const first = circuitReceived.find((each) => each.event.node === node && each.message.nonce === message.nonce)
+      const isCopy = first !== undefined && first.event !== event
+      if (message.type !== 'punch-connect' || isCopy) continue
       const isListener = inboundDials.some((call) => call.node === node && call.number < number)
       const type = isListener ? 'punch-sync' : 'punch-connect'
       const answer = circuitSent.find((each) => each.cause === number && each.message.type === type)
@@ -283,11 +285,11 @@ export const probesEachAddress: PunchProperty = {
       if (message.type !== 'punch-sync' || message.nonce !== last?.message.nonce) continue
       const advertised = (last!.message.addresses as readonly Address[]).length
       const probes = sentBy(event.number).filter((packet) => packet.message.type === 'probe').length
-      if (probes === advertised) continue
+      if (probes >= advertised) continue
       return (
         findFalseRejection(evidence, last!) ??
         brokenRule('nat/probe-every-address', {
-          should: `${nodeLabel(event.node)} should probe each of the ${advertised} advertised addresses`,
+          should: `${nodeLabel(event.node)} should immediately probe each of the ${advertised} advertised addresses`,
           but: `it sent ${plural(probes, 'probe')}`,
           note: `The latest punch-connect listed ${show(last!.message.addresses)}.`,
           state: ['candidate', 'address'],
@@ -313,7 +315,7 @@ export const repliesToProbeSource: PunchProperty = {
     const hasReplied = sentBy(probe.number).some(({ message }) => message.type === 'probe-reply')
     return brokenRule('nat/reply-to-source', {
       should: "Alice should reply to the port that Bob's probe came from",
-      but: hasReplied ? 'the reply went elsewhere' : 'it sent no reply',
+      but: hasReplied ? 'the reply went elsewhere' : 'it sent no reply when the probe arrived',
       note: "That port isn't the one that Bob advertised.",
       at: probe.number,
       packet: hasReplied ? 'probe-reply' : { to: bob, message: 'probe-reply' },
@@ -348,7 +350,7 @@ export const answersProbes: PunchProperty = {
       const sent = reply ?? sentBy(number)[0]
       const isMisaddressed = sent?.to !== peer
       return brokenRule('nat/answer-probe', {
-        should: `${nodeLabel(node)} should answer a probe that has its advertised token`,
+        should: `${nodeLabel(node)} should immediately answer a probe that has its advertised token`,
         but: 'it sent no probe-reply',
         at: number,
         ...(sent === undefined

@@ -109,9 +109,10 @@ export function limitsProbeTargets(maxAddresses: number): PunchProperty {
           connects++
           nonce = message.nonce
         }
-        const probes = sentBy(event.number).filter((packet) => packet.message.type === 'probe').length
+        const probes = sentBy(event.number).filter((packet) => packet.message.type === 'probe')
+        const targets = new Set(probes.map(({ to, unassigned }) => unassigned ?? to)).size
         const isSync = message.type === 'punch-sync' && message.nonce === nonce
-        if (probes <= (isSync ? maxAddresses : 0)) continue
+        if (targets <= (isSync ? maxAddresses : 0)) continue
         if (!isSync) {
           return brokenRule('nat/wait-for-sync', {
             should: `${nodeLabel(event.node)} should wait for a punch-sync with the latest nonce`,
@@ -127,7 +128,7 @@ export function limitsProbeTargets(maxAddresses: number): PunchProperty {
         }
         return brokenRule('nat/max-addresses', {
           should: `${nodeLabel(event.node)} should probe at most ${maxAddresses} addresses (\`maxAddresses\`)`,
-          but: `it sent ${plural(probes, 'probe')}`,
+          but: `it tried ${targets}, and sent ${plural(probes.length, 'probe')}`,
           cause:
             connects > 1
               ? `It had received ${connects} punch-connect messages, and only the latest list counts.`

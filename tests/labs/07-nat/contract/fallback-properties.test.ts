@@ -1,19 +1,26 @@
+import { gather, LocalSubject } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { punchEvidence } from '../../../../labs/07-nat/contract/evidence.ts'
 import { costsAtMost } from '../../../../labs/07-nat/contract/fallback-properties.ts'
-import { at, gatherAndReplay } from '../../replay.ts'
+import { HolePunch } from '../../../../solutions/07-nat/punch.ts'
 
-const spec = { scenario: 'nat-traversal', seed: 1, parameters: { duration: 60_000 } }
-const { gathered, run } = await gatherAndReplay('07-nat', 'HolePunch', spec)
-const evidence = punchEvidence(gathered)
-
-test('the packet cost counts traffic between the two peers, but not to or from the relay', () => {
-  const direct = run.sent().filter(({ from, to }) => from !== 0 && to !== 0)
-  const connected = run.reports('direct').at(-1)!
-  const later = direct.filter(({ time }) => time > connected.time)
-  expect(costsAtMost(1).measure(evidence).value).toBe(direct.length)
-  expect(costsAtMost(direct.length).check(evidence)).toBeUndefined()
-  expect(costsAtMost(direct.length - 1).check(evidence).happened).toBe(
-    `the peers sent ${direct.length}. They sent ${later.length} after both had connected directly at ${at(connected)}.`,
-  )
-})
+// A reply takes 80 ms, so each peer repeats its probe several times with the short pauses, and never with the long ones.
+test.each([
+  [10, 20],
+  [100, 200],
+])(
+  'the cost is one probe per peer and its keep-alives, with their replies, when pauses last %i to %i ms',
+  (...pauses) => {
+    const spec = {
+      scenario: 'nat-traversal',
+      seed: 1,
+      parameters: { duration: 40_000 },
+      labOptions: { probeInterval: pauses },
+    }
+    const evidence = punchEvidence(gather(spec, new LocalSubject({ HolePunch }), 'HolePunch'))
+    const packets = 2 * 2 * (1 + 2)
+    expect(costsAtMost(packets).measure(evidence).value).toBe(packets)
+    expect(costsAtMost(packets).check(evidence)).toBeUndefined()
+    expect(costsAtMost(packets - 1).check(evidence).happened).toBe(`the peers sent ${packets}`)
+  },
+)

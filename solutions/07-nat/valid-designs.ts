@@ -1,0 +1,31 @@
+import type { ValidDesign } from '@peerlab/engine/judging'
+
+export const validDesigns: readonly ValidDesign[] = [
+  // `maxAddresses` limits addresses rather than packets, and the second copies fit in the budget of `cost`.
+  {
+    name: 'probes-each-address-twice',
+    changes: [['address of this.#candidates', 'address of [...this.#candidates, ...this.#candidates]']],
+  },
+  // A second copy of the reply guards against loss, and the listener has already answered the first.
+  {
+    name: 'sends-its-reply-twice',
+    changes: [
+      ['this.#nonce = nonce\n', 'this.#nonce = nonce\nthis.#sendConnect()\n'],
+      [
+        "this.#host.cancelTimer('answer')\n      this.#sendOverCircuit(",
+        "this.#nonce = NaN\nthis.#host.cancelTimer('answer')\nthis.#sendOverCircuit(",
+      ],
+    ],
+  },
+  // As in ICE, a probe from a new source triggers one in return, and keep-alives come a little early at random.
+  {
+    name: 'triggers-probes-and-jitters-keep-alives',
+    changes: [
+      [
+        'if (hasRoom) this.#candidates.add(from)',
+        "if (!this.#candidates.has(from) && this.#direct === undefined) this.#host.send(from, { type: 'probe', token: this.#peerToken })",
+      ],
+      ["'probe', keepAlive", "'probe', keepAlive * (1 - this.#host.random.next() / 5)"],
+    ],
+  },
+]
