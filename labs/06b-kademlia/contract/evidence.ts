@@ -8,7 +8,7 @@ import {
   type Id,
 } from '@peerlab/engine/protocols'
 import { fullTable, kademliaContacts, Lookups, type Lookup } from '@peerlab/engine/scenarios'
-import type { Evidence } from '@peerlab/engine/judging'
+import { fieldsOf, type Evidence } from '@peerlab/engine/judging'
 
 /**
  * The data that the checks need from a Kademlia run: the contacts, the lookups, and each node's expected routing table.
@@ -164,33 +164,32 @@ function requestsAt(
       table.forget(contact)
       if (newcomer !== undefined) table.seen(newcomer)
     }
-    const message = (event.kind === 'message' ? event.subject : {}) as Partial<Wire>
-    const { type, sender, requestId, replyTo, target } = message
-    if (!isId(sender, idBytes)) continue
-    const peer: Contact = { id: sender, address: event.peer as Contact['address'] }
-    const isFind = type === 'find-node' && isId(target, idBytes) && typeof requestId === 'number'
-    const isPing = type === 'ping' && typeof requestId === 'number'
+    const { type, sender, requestId, replyTo, target } = fieldsOf(event.kind === 'message' && event.subject)
+    const hasSender = isId(sender, idBytes)
+    const peer = { id: sender, address: event.peer } as Contact
+    const isFind = hasSender && type === 'find-node' && isId(target, idBytes) && typeof requestId === 'number'
+    const isPing = hasSender && type === 'ping' && typeof requestId === 'number'
     const asked = pending.get(replyTo)
-    const isAnswer = asked !== undefined && sameContact(asked.contact, peer)
+    const isAnswer = hasSender && asked !== undefined && sameContact(asked.contact, peer)
     const rival = isFind || isAnswer ? table.evictionCandidateFor(peer) : undefined
     if (isFind || isPing) {
       const isPingPending = [...pending.values()].some(({ contact }) => contact === rival)
-      const known = table.contacts
       requests.push({
         event,
         requestId,
         requester: peer,
         target: isFind ? target : undefined,
-        known,
+        known: table.contacts,
         evictionCandidate: isPingPending ? undefined : rival,
       })
     }
     pending.delete(isAnswer ? replyTo : undefined)
     if (isFind || isAnswer) table.seen(peer)
     for (const packet of sentBy(event.number)) {
-      const request = packet.message as Partial<Wire>
+      const request = fieldsOf(packet.message)
       const contact = table.contacts.find(({ address }) => address === packet.to) ?? contacts[packet.to]
       if (packet.from !== node || request.requestId === undefined || contact === undefined) continue
+      if (pending.has(request.requestId)) continue // A retry keeps the first attempt's deadline.
       const newcomer = request.type === 'ping' && contact === rival ? peer : undefined
       pending.set(request.requestId, { contact, since: packet.time, newcomer })
     }
@@ -200,14 +199,6 @@ function requestsAt(
 
 function totalTimeoutMsOf(parameters: { readonly [name: string]: Data }): number {
   return (parameters['timeout'] as number) * (parameters['attempts'] as number)
-}
-
-interface Wire {
-  readonly type: string
-  readonly sender: unknown
-  readonly requestId: unknown
-  readonly replyTo: unknown
-  readonly target: unknown
 }
 
 export function nodesIn(contacts: readonly { readonly address: number }[]): string {

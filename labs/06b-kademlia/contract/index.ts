@@ -4,6 +4,7 @@ import {
   inject,
   judgeCalls,
   labContract,
+  publicDraw,
   sinceRevision,
   zeroAddressSeed,
   type Call,
@@ -59,6 +60,8 @@ const lookupProperties = [queriesEachContactOnce, completesLookups, reportsOnlyR
 /** No request times out, however far it travels. */
 const worldwide = { geography: 'world', timeout: 2000, interval: 200 }
 
+const everyNode = { mine: 'all', duration: 30_000 }
+
 /** In these networks, a node that responds after the lookup has ended belongs in a bucket that has room. */
 const lateResponderSeeds = [4, 8]
 
@@ -96,7 +99,7 @@ export const contract = labContract<KademliaEvidence>({
         isFullSize: true,
       })),
       // Every node runs the submitted code, so the submission has to interoperate with other copies of itself.
-      { spec: lookups(draw.seed('network'), { size: 24, k: 5, mine: 'all' }, 3), properties: lookupProperties },
+      { spec: lookups(draw.seed('network'), { ...everyNode, size: 24, k: 5 }, 3), properties: lookupProperties },
       { spec: fewNodes(draw.seed('few nodes')), properties: lookupProperties },
       ...sinceRevision(2, draw, [
         { spec: afterLookup(draw), properties: [answersRequests] },
@@ -260,16 +263,18 @@ function pings(draw: Draw): RunSpec {
  */
 function restartedContact(draw: Draw): RunSpec {
   const seed = draw.seed('comeback')
-  const known = fullTable(kademliaContacts(seed, defaults.size, defaults.idBytes), 0, defaults.k, seed)
-  // Use the closest contact, because its bucket has room for every node in its range.
+  const contacts = kademliaContacts(seed, defaults.size, defaults.idBytes)
+  const known = fullTable(contacts, 0, defaults.k, seed)
+  // Use the closest contact. Its bucket must have room, or a replacement cache could give its slot to another node.
+  const buckets = known.slice(-defaults.k).map(({ id }) => commonPrefixLength(contacts[0]!.id, id))
+  if (new Set(buckets).size === 1) return restartedContact(publicDraw)
   const node = known.at(-1)!.address
-  const other = known[0]!.address
   return run(seed, {}, [
     act(10, 'crash', { node }),
     act(20, 'lookup', { node: 0, key: node, isNode: true }),
     act(5000, 'restart', { node }),
     act(5100, 'find', { from: node, to: 0, key: 1 }),
-    act(6000, 'find', { from: other, to: 0, key: node, isNode: true }),
+    act(6000, 'find', { from: known[0]!.address, to: 0, key: node, isNode: true }),
   ])
 }
 
@@ -300,7 +305,7 @@ function tableAfterTimeouts(seed: number): RunSpec {
 /** Other nodes look up node 0, whose address is 0. */
 function addressZero(): RunSpec {
   const actions = [1, 2].map((node) => act(2000 * node, 'lookup', { node, key: 0, isNode: true }))
-  return run(zeroAddressSeed, { size: 12, k: smallBucket, mine: 'all' }, actions)
+  return run(zeroAddressSeed, { ...everyNode, size: 12, k: smallBucket }, actions)
 }
 
 /** Sends node 0 malformed messages from a known contact's address, followed by a valid request. */

@@ -149,14 +149,14 @@ export const reportsOnlyResponders: KademliaProperty = {
   },
 }
 
-/** The alpha limit applies to each lookup separately. */
+/** The limit applies to each lookup separately. Times are rounded, so we allow 0.01 ms around a timeout. */
 export const keepsAlphaInFlight: KademliaProperty = {
   title: 'a lookup starts with alpha requests and never has more than that in flight',
-  check({ lookups, alpha, totalTimeoutMs, sent, sentBy, initialContacts, k }) {
+  check({ lookups, alpha, totalTimeoutMs, sent, initialContacts, k }) {
     for (const { node, event, asks } of lookups) {
       for (const { time } of asks) {
         const waiting = asks.filter(
-          (ask) => ask.time <= time && !(ask.answered <= time) && ask.time + totalTimeoutMs > time,
+          (ask) => ask.time <= time && !(ask.answered <= time) && ask.time + totalTimeoutMs - 0.01 > time,
         )
         if (waiting.length <= alpha) continue
         const slots = waiting.map((ask, i): Slot => ({
@@ -173,12 +173,12 @@ export const keepsAlphaInFlight: KademliaProperty = {
           mark: `${waiting.length} in flight`,
         })
       }
-      const first = sentBy(event).filter(({ message }) => message.type === 'find-node').length
+      const first = asks.filter(({ time }) => !asks.some(({ answered }) => answered <= time)).length
       const wanted = Math.min(alpha, k, initialContacts(node).length)
-      if (first === wanted) continue
+      if (first >= wanted) continue
       return brokenRule('kademlia/alpha-at-start', {
         should: `Node ${node} should start a lookup with ${plural(wanted, 'concurrent request')} (alpha is ${alpha})`,
-        but: `it sent ${first}`,
+        but: `it sent ${first} before its first response`,
         at: event,
         mark: `${first} instead of ${wanted}`,
       })

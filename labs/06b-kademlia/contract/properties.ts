@@ -104,7 +104,7 @@ export const pingsTheOldest: KademliaProperty = {
       const { node } = event
       const did = pings.length === 0 ? 'sent no ping' : `pinged ${nodesIn(pings.map(({ to }) => ({ address: to })))}`
       return brokenRule(pings.length === 0 ? 'kademlia/ping-before-evicting' : 'kademlia/ping-oldest', {
-        should: `Node ${node} should ping node ${evictionCandidate.address}, the oldest in a full bucket`,
+        should: `Node ${node} should immediately ping node ${evictionCandidate.address}, the oldest in a full bucket`,
         but: `it ${did}`,
         ...(pings.length === 0 && explainMissingPing(evidence, request)),
         ...(pings.length === 1 && explainWrongPing(evidence, request, pings[0]!.to)),

@@ -33,7 +33,7 @@ export function checkReply(
   const request = target === undefined ? 'ping' : 'find-node'
   const wrong = (did: string, facts?: Partial<RuleFacts>): Violation =>
     brokenRule('kademlia/reply', {
-      should: `Node ${node} should answer node ${requester.address}'s ${request} with one '${type}' reply`,
+      should: `Node ${node} should immediately answer node ${requester.address}'s ${request} with one '${type}' reply`,
       but: `it ${did}`,
       packet: replies.at(-1) ?? { to: requester.address, message: type },
       ...facts,
@@ -182,10 +182,10 @@ export function checkContacts(evidence: KademliaEvidence, request: ReceivedReque
     mark: `omits node ${missing.address}`,
     nodes: [missing.address],
     related: [arrival.event.number],
-    note: hasTimedOut(evidence, node, missing.address, arrival.event.number)
-      ? `Node ${missing.address} had timed out earlier, and then came back.`
-      : undefined,
     ...(arrival.message.type === 'find-node' && explainMissedAdmission(evidence, request, missing.address)),
+    ...(hasTimedOut(evidence, node, missing.address, arrival.event.number) && {
+      note: `Node ${missing.address} had timed out earlier, and then came back.`,
+    }),
     shows: ['background'],
   })
 }

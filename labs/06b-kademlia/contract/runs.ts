@@ -16,6 +16,8 @@ export const defaults = {
   lookups: 0,
   timeout: 300,
   attempts: 2,
+  // A node that polls keeps a run going until this time.
+  duration: 120_000,
 }
 
 type Parameters = { readonly [name: string]: Data }

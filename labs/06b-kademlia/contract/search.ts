@@ -46,7 +46,7 @@ export const searchTarget: SearchTarget<KademliaEvidence> = {
     }
     const spec = lookups(seed, network, 2)
     const lookupRules = [...always, queriesEachContactOnce, completesLookups, reportsOnlyResponders]
-    const rules = [...lookupRules, ...(passes('alpha') ? [keepsAlphaAcrossTimeouts] : [])]
+    const rules = [...lookupRules, ...(passes('alpha') ? [keepsAlphaInFlight] : [])]
     return [
       { spec, safety: rules, progress: [findsTheClosest], faults: slowNetwork, weight: 2 },
       { spec: afterLookup(draw), safety: [...always, answersRequests], faults: slowNetwork },
@@ -121,12 +121,6 @@ function drawTimeouts({ sent }: KademliaEvidence, random: Random): Recorded<Acti
 
 function involvesLabNode({ from, to }: SentPacket): boolean {
   return from === 0 || to === 0
-}
-
-/** Times are rounded, so a request can seem to be in flight at the very moment of its timeout. */
-const keepsAlphaAcrossTimeouts: Property<KademliaEvidence> = {
-  title: keepsAlphaInFlight.title,
-  check: (evidence) => keepsAlphaInFlight.check({ ...evidence, totalTimeoutMs: evidence.totalTimeoutMs - 0.01 }),
 }
 
 /** Timeouts can hide nodes from a lookup, so this only expects the ones that it learned of and that didn't time out. */

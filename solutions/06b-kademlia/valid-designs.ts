@@ -1,0 +1,49 @@
+import type { ValidDesign } from '@peerlab/engine/judging'
+
+export const validDesigns: readonly ValidDesign[] = [
+  // A lookup has no deadline, so one periodic timer can drive them all.
+  {
+    name: 'advances-lookups-on-a-tick',
+    changes: [
+      ['  readonly #requests: Requests\n', '  readonly #requests: Requests\n  #lookups: Lookup[] = []\n'],
+      [
+        'known)\n    this.#advance(lookup)',
+        "known)\nif (this.#lookups.push(lookup) === 1) this.#host.setTimer('tick', 20)",
+      ],
+      ['nodes.contacts)\n      this.#advance(lookup)', 'nodes.contacts)'],
+      [
+        'this.#requests.onTimer(name)',
+        `if (this.#requests.onTimer(name)) return
+        for (const lookup of this.#lookups) this.#advance(lookup)
+        this.#lookups = this.#lookups.filter(({ isOver }) => !isOver)
+        if (this.#lookups.length > 0) this.#host.setTimer('tick', 20)`,
+      ],
+    ],
+  },
+  // `alpha` is an upper limit, so a lookup may wait for all of a round's responses before it starts the next round.
+  {
+    name: 'queries-in-rounds',
+    changes: [
+      [
+        'for (const candidate of best) {',
+        "const isWaiting = candidates.some(({ state }) => state === 'pending')\nfor (const candidate of isWaiting ? [] : best) {",
+      ],
+    ],
+  },
+  // Any newcomer may get the slot of a dead contact, and the paper's replacement cache prefers the latest.
+  {
+    name: 'admits-the-latest-newcomer',
+    changes: [
+      ['new Set<Address>()', 'new Map<Address, Contact>()'],
+      [
+        'if (this.#pendingPings.has(oldest.address)) return\n    this.#pendingPings.add(oldest.address)',
+        'const isPending = this.#pendingPings.has(oldest.address)\nthis.#pendingPings.set(oldest.address, newcomer)\nif (isPending) return',
+      ],
+      [
+        'this.#pendingPings.delete(',
+        'const latest = this.#pendingPings.get(oldest.address)!\nthis.#pendingPings.delete(',
+      ],
+      ['this.#seen(newcomer)', 'this.#seen(latest)'],
+    ],
+  },
+]
