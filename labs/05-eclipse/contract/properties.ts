@@ -275,7 +275,6 @@ export const survivesRestarts: TableProperty = {
       if (lost !== undefined) return lost
     }
     // Reconnect every peer. If the key was restored, each address maps to the slot that it already occupies.
-
     for (const each of tried.values()) table.answered(each)
     const moved = [...table.tried].find(([at, endpoint]) => tried.get(at) !== endpoint)
     if (moved === undefined) return undefined
@@ -310,7 +309,6 @@ export const dropsDeadAddresses: TableProperty = {
     for (let failures = 1; failures <= 5; failures++) {
       triedOnly.failed(triedAddress)
       if ([...triedOnly.tried.values()].includes(triedAddress)) continue
-
       return droppedFromTried(before, triedOnly.tried, plural(failures, 'failed dial'))
     }
     return undefined

@@ -122,9 +122,11 @@ export function findUnderused(table: TableHarness, name: MapName): Violation | u
   })
 }
 
-/** Checks a map that only one netgroup has added to. */
+/** Checks a map that only one netgroup has added to. An address that was evicted to `heard` has no source, so it's exempt. */
 export function findOverLimit(table: TableHarness, name: MapName): Violation | undefined {
-  const used = table[name].size
+  const used = [...table[name].values()].filter(
+    (each) => name === 'tried' || table.lastPassedTo(each) !== 'answered',
+  ).length
   const limit = table.options[`${name}PerGroup`]
   if (used <= limit) return undefined
   const facts = {

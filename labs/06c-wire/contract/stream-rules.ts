@@ -149,7 +149,9 @@ const accepts: StreamRule = ({ id, isInbound }, { frames, reports }, all) => {
   })
 }
 
-const opens: StreamRule = ({ id, isInbound }, { frames, reports, before }) => {
+/** A RST needs no opening flag, because it may answer a frame for a stream that the session has already forgotten. */
+const opens: StreamRule = ({ id, isInbound }, { frames: all, reports, before }) => {
+  const frames = all.filter((frame) => !has('RST')(frame))
   const flag = isInbound ? 'ACK' : 'SYN'
   const opening = frames.map(({ flags }) => flags.filter((name) => name === 'SYN' || name === 'ACK').join('+'))
   const wrong = opening.findIndex((flags, i) => flags !== (i === 0 ? flag : ''))

@@ -1,0 +1,22 @@
+import type { ValidDesign } from '@peerlab/engine/judging'
+
+export const validDesigns: readonly ValidDesign[] = [
+  // No peer advertised a waiting address, so keeping it in `heard` doesn't count toward the limit of its netgroup.
+  {
+    name: 'keeps-waiting-addresses-in-heard',
+    changes: [
+      [
+        'else this.#waiting.set(slot, address)',
+        'else { this.#waiting.set(slot, address); this.hear(address, this.#host.address) }',
+      ],
+    ],
+  },
+  // The limit on a netgroup is a maximum, and contests may be tested in any order.
+  {
+    name: 'gives-a-netgroup-one-slot-and-tests-in-order',
+    changes: [
+      ['groupOf(address), triedPerGroup', 'groupOf(address), 1'],
+      ['this.#host.random.pick([...this.#waiting.keys()])', '[...this.#waiting.keys()][0]!'],
+    ],
+  },
+]
