@@ -98,8 +98,8 @@ function checkRun(run: Run, trial: Trial): Problem | undefined {
   return {
     property: 'attackers are evicted',
     found: brokenRule('scoring/evict-attackers', {
-      should: `Every node should evict ${conditions[trial]} within 80 s`,
-      but: `${plural(meshes, 'node')} kept it`,
+      should: `Every node should evict ${conditions[trial]} within 80 s, and keep it out`,
+      but: `${plural(meshes, 'node')} kept it or took it back`,
       note: describeScore(attacker, 'the attacker'),
       measured: { name: 'Meshes that kept the attacker', value: meshes, limit: 0 },
     }),

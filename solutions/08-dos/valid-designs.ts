@@ -1,0 +1,48 @@
+import type { ValidDesign } from '@peerlab/engine/judging'
+
+const onTimer = 'if (this.#line.onTimer(name)) return'
+const start = '  onMessage(from'
+
+export const validDesigns: readonly ValidDesign[] = [
+  // The task doesn't say when a second begins, so one timer can decay every score.
+  {
+    name: 'decays-on-a-timer',
+    changes: [
+      ['    this.#applyDecay(account)\n', ''],
+      [start, `onStart(): void { this.#host.setTimer('decay', 1000) }\n${start}`],
+      [
+        onTimer,
+        `${onTimer}
+        if (name === 'decay') {
+          for (const account of this.#accounts.values()) account.score *= this.#options.decay
+          return this.onStart()
+        }`,
+      ],
+    ],
+  },
+  // A late request only matters when its slot or its next part does, so the server can look for it then.
+  {
+    name: 'expires-requests-lazily',
+    changes: [
+      ['this.#host.setTimer(name, deadline - now)', 'request.deadline = deadline'],
+      ['  parts: number\n', '  parts: number\n  deadline?: Millis\n'],
+      [
+        'if (isServiceRequest(message)) {',
+        `for (const [name, { deadline = Infinity }] of this.#partials) if (deadline < this.#host.now) this.onTimer(name)
+        if (isServiceRequest(message)) {`,
+      ],
+    ],
+  },
+  // The README's limits let the server evict all but the 1000 peers that it heard from last.
+  {
+    name: 'keeps-peers-in-an-lru-cache',
+    changes: [
+      [
+        'if (account !== undefined &&',
+        `if (this.#accounts.delete(peer)) this.#accounts.set(peer, account!)
+        if (this.#accounts.size > 1000) this.#accounts.delete(this.#accounts.keys().next().value!)
+        if (account !== undefined &&`,
+      ],
+    ],
+  },
+]
