@@ -60,34 +60,25 @@ test('sanitizeLine() collapses input to one line, truncates it by code point, an
 
 test('the page served to a local browser includes the slidev:entry meta tag', async () => {
   const room = await openRoom()
-  try {
-    expect(await (await fetch(room.url)).text()).toContain('<meta property="slidev:entry" content="slides.md">')
-  } finally {
-    await room.close()
-  }
+  onTestFinished(room.close)
+  expect(await (await fetch(room.url)).text()).toContain('<meta property="slidev:entry" content="slides.md">')
 })
 
 test("a second command recognizes a server whose decks aren't built", async () => {
   const room = await openRoom({ entry: import.meta.filename, decks: () => Promise.reject(new Error('Not built')) })
-  try {
-    expect(await servedDeck(room.url)).toBe(import.meta.filename)
-  } finally {
-    await room.close()
-  }
+  onTestFinished(room.close)
+  expect(await servedDeck(room.url)).toBe(import.meta.filename)
 })
 
 test('serves each app with or without a trailing slash', async () => {
   const room = await openRoom()
-  try {
-    for (const app of ['read', 'practice', 'embed']) {
-      const { status, url } = await fetch(`${room.url}/${app}`)
-      expect(status, app).toBe(200)
-      expect(url).toBe(`${room.url}/${app}/`)
-    }
-    expect((await fetch(`${room.url}/reading`)).status).toBe(404)
-  } finally {
-    await room.close()
+  onTestFinished(room.close)
+  for (const app of ['read', 'practice', 'embed']) {
+    const { status, url } = await fetch(`${room.url}/${app}`)
+    expect(status, app).toBe(200)
+    expect(url).toBe(`${room.url}/${app}/`)
   }
+  expect((await fetch(`${room.url}/reading`)).status).toBe(404)
 })
 
 test('builds an app once on its first request, and returns the error if the build fails', async () => {
@@ -98,36 +89,27 @@ test('builds an app once on its first request, and returns the error if the buil
     throw new Error('no space on the disk')
   }
   const room = await openRoom({ practice: async () => (buildCount++, import.meta.dirname), read: fails })
-  try {
-    expect(buildCount).toBe(0)
-    for (const file of ['session/room', 'session/store'])
-      expect((await fetch(`${room.url}/practice/${file}.test.ts`)).status).toBe(200)
-    expect(buildCount).toBe(1)
-    const response = await fetch(`${room.url}/read/`)
-    expect(response.status).toBe(500)
-    expect(await response.text()).toBe('no space on the disk')
-  } finally {
-    await room.close()
-  }
+  onTestFinished(room.close)
+  expect(buildCount).toBe(0)
+  for (const file of ['session/room', 'session/store'])
+    expect((await fetch(`${room.url}/practice/${file}.test.ts`)).status).toBe(200)
+  expect(buildCount).toBe(1)
+  const response = await fetch(`${room.url}/read/`)
+  expect(response.status).toBe(500)
+  expect(await response.text()).toBe('no space on the disk')
 })
 
 test('serves the workspace’s lab progress to a local browser', async () => {
   const room = await openRoom({ labs: ['03-gossip'] })
-  try {
-    const { labs } = (await (await fetch(`${room.url}/lab-progress.json`)).json()) as WorkspaceProgress
-    expect(labs['03-gossip']).toMatchObject({ passed: 0, maxPoints: 100 })
-  } finally {
-    await room.close()
-  }
+  onTestFinished(room.close)
+  const { labs } = (await (await fetch(`${room.url}/lab-progress.json`)).json()) as WorkspaceProgress
+  expect(labs['03-gossip']).toMatchObject({ passed: 0, maxPoints: 100 })
 })
 
 test('a pass in a local browser shows in the terminal, but doesn’t vouch for the lab’s files', async () => {
   const room = await openRoom({ labs: ['03-gossip'], shared: undefined })
-  try {
-    await sendBrowserProgress(`${room.url}/`, '03-gossip', ['push'])
-    const progress = new ProgressFile(progressFileIn(room.folder))
-    expect([progress.bestOf('03-gossip').passed, progress.of('03-gossip').passed]).toEqual([['push'], []])
-  } finally {
-    await room.close()
-  }
+  onTestFinished(room.close)
+  await sendBrowserProgress(`${room.url}/`, '03-gossip', ['push'])
+  const progress = new ProgressFile(progressFileIn(room.folder))
+  expect([progress.bestOf('03-gossip').passed, progress.of('03-gossip').passed]).toEqual([['push'], []])
 })

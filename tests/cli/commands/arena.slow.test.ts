@@ -1,18 +1,16 @@
 /** Tests the arena's player discovery, resource limits, and result output, without running any submissions. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import type { NodeSetup } from '@peerlab/engine/judging'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { fileLimits, MeteredSubject } from '../../../cli/simulate/arena/metered-subject.ts'
 import { readFiles } from '../../../cli/simulate/arena/read-files.ts'
 import { serialize } from '../../../cli/grading/sandbox/serialize.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 import { gossip, writeFiles } from '../support/class.ts'
+import { createTempDir } from '../support/fakes.ts'
 
 test('names each player after its file or directory, and numbers duplicate names', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTempDir()
   const paths = [
     ...[
       'all/ann/gossip.ts',

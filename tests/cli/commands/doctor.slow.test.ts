@@ -1,8 +1,7 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { checkDisk } from '../../../cli/setup/doctor/check-disk.ts'
 import { checkEsbuild } from '../../../cli/setup/doctor/check-esbuild.ts'
 import { checkGrading, warmUpGrader, type GradeWarmUp } from '../../../cli/setup/doctor/check-grading.ts'
@@ -13,15 +12,11 @@ import { checkWatching } from '../../../cli/setup/doctor/check-watching.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
 import { cases, fc } from '../../support/fast-check.ts'
-import { fakePorts } from '../support/fakes.ts'
+import { createTempDir, fakePorts } from '../support/fakes.ts'
 
 let root: string
 
-beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'peerlab-doctor-'))
-})
-
-afterEach(() => rmSync(root, { recursive: true, force: true }))
+beforeEach(() => void (root = createTempDir()))
 
 function put(path: string, text: string): string {
   const fullPath = join(root, path)
@@ -36,46 +31,6 @@ describe('peerlab doctor', () => {
     const { message, fix } = await checkEsbuild(broken)
     expect(message).toMatch(/could not be found$/)
     expect(fix).toBe('Run: npm ci --include=optional')
-  })
-
-  it("reports missing or outdated packages, but ignores optional packages that aren't installed", () => {
-    const installed = fc.constantFrom('same', 'other', 'missing', 'deleted')
-    const packages = fc.array(fc.record({ installed, optional: fc.boolean(), nested: fc.boolean() }), { maxLength: 6 })
-    fc.assert(
-      fc.property(packages, (list) => {
-        const path = (i: number) => `${list[i]!.nested ? 'slides/' : ''}node_modules/@some/package-${i}`
-        const lock = (have: (entry: (typeof list)[number]) => string | undefined) =>
-          JSON.stringify({
-            packages: Object.fromEntries([
-              ['', { version: '0.1.0' }],
-              ...list.flatMap((entry, i) => {
-                const version = have(entry)
-                return version === undefined ? [] : [[path(i), { version, optional: entry.optional }] as const]
-              }),
-            ]),
-          })
-        put(
-          'package-lock.json',
-          lock(() => '1.0.0'),
-        )
-        put(
-          'node_modules/.package-lock.json',
-          lock(({ installed }) => ({ same: '1.0.0', other: '2.0.0', missing: undefined, deleted: '1.0.0' })[installed]),
-        )
-        rmSync(join(root, 'slides'), { recursive: true, force: true })
-        rmSync(join(root, 'node_modules', '@some'), { recursive: true, force: true })
-        for (const [i, { installed }] of list.entries()) {
-          if (installed === 'same' || installed === 'other') put(join(path(i), 'package.json'), '{}')
-        }
-        const first = list.findIndex(
-          ({ installed, optional }) => installed !== 'same' && (installed !== 'missing' || !optional),
-        )
-        const { message, fix } = checkPackages(root)
-        expect(fix).toBe(first < 0 ? undefined : 'Run: npm ci')
-        if (first >= 0) expect(message).toContain(`@some/package-${first} `)
-      }),
-      cases(30),
-    )
   })
 
   it('shows the installed and required versions of the first outdated package, and counts the other outdated packages', () => {
@@ -97,6 +52,22 @@ describe('peerlab doctor', () => {
     )
     expect(messageFor({})).toContain('The package b is not installed')
   })
+
+  it.each([
+    ['1', true, false, undefined],
+    [undefined, false, true, undefined],
+    ['2', true, true, 'Run: npm ci'],
+    ['1', false, true, 'Run: npm ci'],
+  ])(
+    'needing version 1 with %s recorded (on disk: %s, optional: %s) gives the fix %s',
+    (version, exists, optional, fix) => {
+      const path = 'slides/node_modules/@some/package'
+      put('package-lock.json', JSON.stringify({ packages: { '': {}, [path]: { version: '1', optional } } }))
+      put('node_modules/.package-lock.json', JSON.stringify({ packages: version ? { [path]: { version } } : {} }))
+      if (exists) put(join(path, 'package.json'), '{}')
+      expect(checkPackages(root).fix).toBe(fix)
+    },
+  )
 
   it('suggests "npm ci" if npm has never installed the dependencies', () => {
     put('package-lock.json', '{"packages":{}}')

@@ -25,10 +25,12 @@ function workspaceWith(text: string): string {
 }
 
 describe('peerlab live with invalid usage', () => {
-  it('refuses a run that would flood the machine, before it starts a node', async () => {
-    const flood = ['--set', 'style=pull', '--set', 'period=1', '--set', 'loss=1']
-    const stderr = expect.stringMatching(/more than 100,000 events.*\n.*a longer period/)
-    expect(await call([...live, ...flood])).toEqual({ code: 2, stdout: '', stderr })
+  it.each([
+    ['--set style=pull --set period=1 --set loss=1', /more than 100,000 events.*\n.*a longer period/],
+    ['--lab 03-gossip --set style=push', /can't run with style=push\. Use style=gossip\.\n/],
+  ])('refuses %s after a dry run, before it starts a node', async (flags, message) => {
+    const stderr = expect.stringMatching(message)
+    expect(await call([...live, ...flags.split(' ')])).toEqual({ code: 2, stdout: '', stderr })
   })
 
   it.skipIf(process.platform === 'win32')("explains how to raise the open file limit if it's too low", async () => {

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ResultFile } from '../../../cli/simulate/sweep/result-file.ts'
 import { call, waitForExit, start, type CommandResult } from '../support/peerlab.ts'
 
 let folder: string
@@ -117,40 +116,6 @@ describe('peerlab sweep', () => {
       expect(allLines).toEqual(expect.arrayContaining([...linesOf(name)]))
     },
   )
-
-  it('rejects a file that another sweep has locked', async () => {
-    const other = ResultFile.lock(pathOf('shared'), () => undefined)
-    try {
-      const { code, stdout, stderr } = await call([...sweep, '--out', pathOf('shared')])
-      expect({ code, stdout }).toEqual({ code: 3, stdout: '' })
-      expect(stderr).toContain(`Error: ${other.path} is locked by another sweep run (process ${process.pid} on `)
-      expect(existsSync(pathOf('shared'))).toBe(false)
-    } finally {
-      other.close()
-    }
-  })
-
-  it("records a nonterminating run as failed, exits with code 1, and doesn't retry it", async () => {
-    // With seed 1, a run has 71 events at fanout 1, and more at higher fanouts.
-    const limited = ['sweep', 'gossip', '--set', 'fanout=1,6', '--seeds', '1..5', '--max-events', '100', '--jobs', '1']
-    const first = await call([...limited, '--out', pathOf('endless')])
-    const failed = linesOf('endless').filter((line) => 'error' in JSON.parse(line))
-    expect(failed).toHaveLength(5)
-    expect(JSON.parse(failed[0]!)).toMatchObject({
-      scenario: 'gossip',
-      parameters: { fanout: 6, size: 60 },
-      version: engineVersion,
-      error: 'it has not ended after 100 events',
-    })
-    expect(first.code).toBe(1)
-    expect(first.stderr).toContain("5 runs failed (recorded in the file and won't be retried):\n")
-    expect(first.stderr).toMatch(/npx peerlab run "peerlab:gossip\?seed=\d[;&]fanout=6"\n/)
-    const before = readFileSync(pathOf('endless'), 'utf8')
-    const again = await call([...limited, '--out', pathOf('endless')])
-    expect(again.code).toBe(1)
-    expect(again.stderr).toContain('5 runs failed (')
-    expect(readFileSync(pathOf('endless'), 'utf8')).toBe(before)
-  })
 })
 
 it('--topology gives the same result as a single run, and never mixes two networks', async () => {

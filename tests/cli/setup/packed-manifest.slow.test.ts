@@ -1,19 +1,15 @@
 /** Tests how npx finds the CLI in a clone. tests/e2e/package/every-npm.release.test.ts covers other npm versions. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import cli from '../../../cli/package.json' with { type: 'json' }
 import { projectRoot } from '../../../cli/shared/project.ts'
+import { createTempDir } from '../support/fakes.ts'
 
 let folder: string
 
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-npx-'))
-})
-
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => void (folder = createTempDir()))
 
 it("npx runs a clone's CLI without installing anything", () => {
   const env = { ...process.env, npm_config_cache: folder, npm_config_ignore_scripts: 'true' }

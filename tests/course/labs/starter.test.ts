@@ -1,17 +1,16 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { saveDownloadedStarters } from '../../../cli/setup/save-downloaded-starters.js'
 import { maxPoints, type Manifest } from '../../../course/labs/manifest.ts'
 import { blobId, findStarter, savedStarterPath } from '../../../course/labs/starter.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 const starter = '// Zoë\nexport {}\n'
 
 test('findStarter reads an unmodified starter from disk, and recovers a modified or deleted one from a saved copy or git', () => {
-  const root = mkdtempSync(join(tmpdir(), 'peerlab-starter-'))
-  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  const root = createTempDir()
   const file = join(root, 'labs', 'one', 'a.ts')
   const manifest = { id: 'one', starter: { 'a.ts': blobId(starter) } } as unknown as Manifest
   const find = (): string | undefined => findStarter(root, manifest, 'a.ts')

@@ -1,8 +1,7 @@
 /** Checks the lecture's script against the clock, the glossary, and the demos. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { builtInPlans } from '../../../cli/present/plan/find-plan.ts'
 import { readCourse } from '../../../cli/present/plan/read-course.ts'
 import { readPlan } from '../../../cli/present/plan/read-plan.ts'
@@ -15,6 +14,7 @@ import { listedJobs, type JourneyStage } from '../../../ui/figures/journey/node-
 import { measureOf, percent } from '../../support/deck-numbers.ts'
 import { countWords } from '../../support/decks.ts'
 import { countPresses } from '../../support/presses.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 const wordsPerMinute = 130
 const voteSeconds = 60
@@ -150,8 +150,7 @@ test('the closing card of lecture-20 lists only the jobs that it taught', () => 
 })
 
 test('a plan that names the former part "Connect securely" gets all of the libp2p slides', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-lecture-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTempDir()
   const path = join(folder, 'plan.yaml')
   writeFileSync(path, 'agenda:\n  - plan: lecture\n    only: [Connect securely]\n')
   const libp2pIds = (slides: readonly ShownSlide[]): string[] =>

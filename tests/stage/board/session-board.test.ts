@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, inject, onTestFinished, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, inject, test, vi } from 'vitest'
 import { readStuckRules, stuckSection } from '../../../cli/present/room/stuck-section.ts'
 import { SessionBoard, type BoardOptions } from '../../../stage/board/session-board.ts'
 import { readBoardTasks } from '../../../stage/board/tasks.ts'
@@ -15,6 +13,7 @@ import {
 import { isPresenterOnly, slidePositionEntry, type LabWork } from '../../../stage/protocol/messages.ts'
 import { Room } from '../../../stage/session/room.ts'
 import { Store } from '../../../stage/session/store.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 const lab = '03-gossip'
 const workspace = inject('starterWorkspace')
@@ -283,8 +282,7 @@ test("scores each volunteer's latest code once, even if another check fails", as
 
 describe('the saved session', () => {
   test('restores the groups, the queue, and the projector', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'peerlab-board-'))
-    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const folder = createTempDir()
     const before = open(new Store(join(folder, 'room.jsonl')))
     for (const from of 'abc') before.send(from, { ...echo, help })
     before.wait(5)

@@ -1,12 +1,11 @@
-import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { appendFileSync, cpSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, inject, onTestFinished, test } from 'vitest'
+import { expect, inject, test } from 'vitest'
 import { isLabEdited } from '../../../stage/labs/is-lab-edited.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 test('a lab counts as edited once its main file differs from the starter', () => {
-  const workspace = mkdtempSync(join(tmpdir(), 'peerlab-edited-'))
-  onTestFinished(() => rmSync(workspace, { recursive: true }))
+  const workspace = createTempDir()
   const folder = join(workspace, 'labs/03-gossip')
   for (const file of ['manifest.json', 'gossip.ts'])
     cpSync(join(inject('starterWorkspace'), 'labs/03-gossip', file), join(folder, file))

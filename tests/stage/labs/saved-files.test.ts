@@ -1,9 +1,8 @@
 /** Tests the presenter token file and the polling of workspace files. */
 import type { IncomingMessage } from 'node:http'
-import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import { readLabCode } from '../../../compiler/labs/lab-code.ts'
 import {
@@ -16,10 +15,10 @@ import { labEntry, progressEntry } from '../../../stage/protocol/messages.ts'
 import { Room } from '../../../stage/session/room.ts'
 import { FileChangeDetector } from '../../../stage/labs/saved-files.ts'
 import { watchWorkspace } from '../../../stage/labs/workspace.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 let folder: string
-beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'peerlab-stage-'))))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => void (folder = createTempDir()))
 
 test('the presenter token expires 12 hours after it was last renewed', () => {
   vi.useFakeTimers({ toFake: ['Date'], now: Date.UTC(2026, 11, 21, 9) })

@@ -1,6 +1,6 @@
 /** Tests how participants' submissions enter the arena and trigger reruns. */
 import { once } from 'node:events'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import type { ArenaPlayer, ArenaRunner } from '../../../stage/labs/session-arena.ts'
 import {
   arenaEntry,
@@ -23,6 +23,7 @@ async function arenaRoom(play: ArenaRunner['play'], store = new Store()) {
     store: () => store,
     bundleSent: async () => ({ code: '' }),
   })
+  onTestFinished(room.close)
   return {
     ...room,
     send: (work: Partial<LabWork>) =>
@@ -34,38 +35,30 @@ async function arenaRoom(play: ArenaRunner['play'], store = new Store()) {
 test("a submission enters the arena under its author's name, and updating the submission reruns the arena", async () => {
   const played: (readonly ArenaPlayer[])[] = []
   const room = await arenaRoom(async (_lab, players) => JSON.stringify({ game: played.push(players) }))
-  try {
-    const window = await room.window()
-    const settled = (players: number) =>
-      window.until((state?: ArenaState) => state?.players === players && !state.isPlaying, arenaEntry(lab))
-    await room.send({ name: 'Ann', files: file, plays: true })
-    await settled(1)
-    await room.send({ from: 'b', files: file, plays: true })
-    await settled(2)
-    expect(played.at(-1)!.map(({ name }) => name)).toEqual(['Ann', 'number 2'])
-    const changed = { 'tit-for-tat.ts': '// better' }
-    const games = played.length
-    await room.send({ files: changed, plays: true })
-    await window.until((state?: ArenaState) => state!.version > games && !state!.isPlaying, arenaEntry(lab))
-    expect(played.at(-1)![0]!.files).toEqual(changed)
-    expect(await (await room.table()).json()).toEqual({ game: played.length })
-  } finally {
-    await room.close()
-  }
+  const window = await room.window()
+  const settled = (players: number) =>
+    window.until((state?: ArenaState) => state?.players === players && !state.isPlaying, arenaEntry(lab))
+  await room.send({ name: 'Ann', files: file, plays: true })
+  await settled(1)
+  await room.send({ from: 'b', files: file, plays: true })
+  await settled(2)
+  expect(played.at(-1)!.map(({ name }) => name)).toEqual(['Ann', 'number 2'])
+  const changed = { 'tit-for-tat.ts': '// better' }
+  const games = played.length
+  await room.send({ files: changed, plays: true })
+  await window.until((state?: ArenaState) => state!.version > games && !state!.isPlaying, arenaEntry(lab))
+  expect(played.at(-1)![0]!.files).toEqual(changed)
+  expect(await (await room.table()).json()).toEqual({ game: played.length })
 })
 
 test("code shared only for the projector isn't added to the arena, and submissions for a lab without an arena are rejected", async () => {
   const room = await arenaRoom(async () => '{}')
-  try {
-    await room.send({ files: file })
-    const window = await room.window()
-    expect(window.state.has(arenaEntry(lab))).toBe(false)
-    const refused = await room.send({ lab: '04-partitions', files: { 'registers.ts': '' }, plays: true })
-    expect(refused.status).toBe(409)
-    expect(await refused.text()).toBe("Lab 04-partitions doesn't have an arena.")
-  } finally {
-    await room.close()
-  }
+  await room.send({ files: file })
+  const window = await room.window()
+  expect(window.state.has(arenaEntry(lab))).toBe(false)
+  const refused = await room.send({ lab: '04-partitions', files: { 'registers.ts': '' }, plays: true })
+  expect(refused.status).toBe(409)
+  expect(await refused.text()).toBe("Lab 04-partitions doesn't have an arena.")
 })
 
 test('starts the arena on the first request for standings, and keeps the last standings if a run fails', async () => {
@@ -74,16 +67,12 @@ test('starts the arena on the first request for standings, and keeps the last st
     if (++games > 2) throw new Error('no memory')
     return '{"game":1}'
   })
-  try {
-    const window = await room.window()
-    expect((await room.table()).status).toBe(204)
-    await window.until((state?: ArenaState) => state?.version === 2 && !state.isPlaying, arenaEntry(lab))
-    await room.send({ files: file, plays: true })
-    await window.until((state?: ArenaState) => state?.problem === 'no memory' && !state.isPlaying, arenaEntry(lab))
-    expect(await (await room.table()).text()).toBe('{"game":1}')
-  } finally {
-    await room.close()
-  }
+  const window = await room.window()
+  expect((await room.table()).status).toBe(204)
+  await window.until((state?: ArenaState) => state?.version === 2 && !state.isPlaying, arenaEntry(lab))
+  await room.send({ files: file, plays: true })
+  await window.until((state?: ArenaState) => state?.problem === 'no memory' && !state.isPlaying, arenaEntry(lab))
+  expect(await (await room.table()).text()).toBe('{"game":1}')
 })
 
 test('saves the standings without their replays, and updates them when the presenter removes a name', async () => {
@@ -97,16 +86,12 @@ test('saves the standings without their replays, and updates them when the prese
     async (_, [player]) => JSON.stringify({ ...standingsOf(player!.name), replays: [] }),
     store,
   )
-  try {
-    const presenter = await room.presenter()
-    await room.send({ name: 'Rude', files: file, plays: true })
-    await presenter.until((state?: ArenaState) => state?.version === 2, arenaEntry(lab))
-    expect(store.table('standings').get(lab)).toEqual(standingsOf('Rude'))
-    presenter.send(removedEntry, ['Rude'])
-    await expect.poll(() => store.table('standings').get(lab)).toEqual(standingsOf('number 1'))
-  } finally {
-    await room.close()
-  }
+  const presenter = await room.presenter()
+  await room.send({ name: 'Rude', files: file, plays: true })
+  await presenter.until((state?: ArenaState) => state?.version === 2, arenaEntry(lab))
+  expect(store.table('standings').get(lab)).toEqual(standingsOf('Rude'))
+  presenter.send(removedEntry, ['Rude'])
+  await expect.poll(() => store.table('standings').get(lab)).toEqual(standingsOf('number 1'))
 })
 
 test('closing the server stops the match in progress and starts no other', async () => {

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { Store } from '../../../stage/session/store.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 /** Each word is a slide id. Its first letter is the title, so `b1` and `b2` have the same title. */
 const deck = (ids: string) => ids.split(' ').map((id) => ({ id, title: id[0]! }))
@@ -20,8 +20,7 @@ const rowsAt = (vote: number, pause: number) => [
 ]
 
 function saveSession(header: object, rows = rowsAt(3, 4)): string {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-renumber-'))
-  onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
+  const dir = createTempDir()
   const lines = [{ peerlab: 'room', id: 'a', began: '2026-12-21', ...header }, ...rows]
   writeFileSync(join(dir, 'room.jsonl'), lines.map((line) => JSON.stringify(line)).join('\n'))
   return join(dir, 'room.jsonl')

@@ -1,5 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import * as entries from '../../../stage/protocol/messages.ts'
@@ -7,13 +5,13 @@ import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import { labCodePath, labWorkPath, newRoomPath } from '../../../stage/protocol/messages.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { openRoom } from '../support/room.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 const question = { id: 'fanout', slide: 8, title: 'How many?', text: 'Of 60', kind: 'choice', options: ['all', 'half'] }
 const demo = { specs: [{ scenario: 'gossip', seed: 7 }], playhead: 40, isPlaying: true, speed: 1 }
 
 function newFile() {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-restart-'))
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = createTempDir()
   return join(folder, 'room.jsonl')
 }
 

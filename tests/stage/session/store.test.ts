@@ -1,13 +1,12 @@
-import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { appendFileSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { Store } from '../../../stage/session/store.ts'
 import { wrongTypeVariants } from '../../support/wrong-type-variants.ts'
+import { createTempDir } from '../../cli/support/fakes.ts'
 
 function newFile() {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-store-'))
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = createTempDir()
   return join(folder, 'rooms', 'one.jsonl')
 }
 

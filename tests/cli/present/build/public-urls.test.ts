@@ -1,18 +1,17 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { footerHtml } from '../../../../apps/book/footer.ts'
 import { addPublicUrls, checkPublicUrls, type PublicUrls } from '../../../../cli/present/build/public-urls.ts'
 import { withHead } from '../../../../shared/page-head.ts'
 import { writeFiles } from '../../support/class.ts'
+import { createTempDir } from '../../support/fakes.ts'
 
 const page = (root: string) =>
   withHead(`<title></title>${footerHtml}`, { title: 'A', description: 'B', imageUrl: `${root}read/a.png` })
 
 function publish(urls: PublicUrls): (path: string) => string {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-urls-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir()
   writeFiles(dir, {
     '404.html': '<base href="/">',
     'index.html': page('../'),

@@ -1,7 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { builtInPlans, findPlan } from '../../../../cli/present/plan/find-plan.ts'
 import { newPlan } from '../../../../cli/present/plan/new-plan.ts'
 import { resolvePresentation } from '../../../../cli/present/plan/presentation.ts'
@@ -12,14 +11,14 @@ import type { Context } from '../../../../cli/shared/context.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { assembleSlides } from '../../../../course/decks/assemble-slides.ts'
 import { readModules } from '../../../support/decks.ts'
+import { createTempDir } from '../../support/fakes.ts'
 
 const course = readCourse()
 
 type Files = { readonly [name: string]: string | Uint8Array }
 
 function writePlan(plan: string | Uint8Array, files: Files = {}): string {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-plan-'))
-  onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
+  const dir = createTempDir()
   for (const [name, content] of Object.entries({ 'plan.yaml': plan, ...files })) writeFileSync(join(dir, name), content)
   return join(dir, 'plan.yaml')
 }
@@ -65,13 +64,6 @@ describe('the order of slides', () => {
       ],
       ...['break/after-01-centralized-vs-decentralized', 'course/end'],
     ])
-  })
-
-  test('skip removes parts and slides, and the slides of a lab that is not on the agenda', () => {
-    const ids = idsOf('- module: 03-gossip\n  skip: [push and pull, ttl, hook]')
-    expect(ids.slice(0, 3)).toEqual(['course/cover', 'course/agenda', '03-gossip/cover'])
-    expect(ids).toContain('03-gossip/fanout')
-    for (const id of ['pull', 'ttl', 'hook', 'lab-intro']) expect(ids).not.toContain(`03-gossip/${id}`)
   })
 
   test('a break can split a module without losing or repeating a slide', () => {

@@ -1,7 +1,9 @@
-import { test } from 'vitest'
+import { expect, test } from 'vitest'
 import { writeFiles } from '../../support/class.ts'
 import { expectCommands } from '../../support/commands.ts'
 import { createTempDir } from '../../support/fakes.ts'
+import { builtInPlans } from '../../../../cli/present/plan/find-plan.ts'
+import { call } from '../../support/peerlab.ts'
 
 const meetup = `title: Gossip night
 starts: 18:30
@@ -28,4 +30,10 @@ test('the plan commands print a timetable with its warnings, and copy a built-in
     'longer.yaml': 'agenda: [plan: short.yaml, questions: 1]',
   })
   await expectCommands(import.meta.dirname, 'plan.txt', dir)
+})
+
+test('"plan list" has a length for every built-in plan, and a gap after the main ones', async () => {
+  const { stdout } = await call(['plan', 'list'])
+  expect(stdout.match(/^\S+(?= +\d+:\d\d +\S)/gm)).toEqual(builtInPlans().map(({ id }) => id))
+  expect(stdout).toMatch(/^Plan +Length +Title\nlecture [^]*\ntwo-day .*\n\ncapstone /)
 })

@@ -1,15 +1,15 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { constants, getPriority, tmpdir } from 'node:os'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { constants, getPriority } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { runBuilder } from '../../../../cli/present/start/run-builder.ts'
 import { readProgress } from '../../../../shared/build-progress.ts'
+import { createTempDir } from '../../support/fakes.ts'
 
 const progressModule = new URL('../../../../shared/build-progress.ts', import.meta.url).href
 
 function tool(source: string) {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-builder-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir()
   writeFileSync(join(dir, 'tool.mjs'), source)
   return { dir, run: (options = {}) => runBuilder('the book', ['tool.mjs'], dir, options) }
 }

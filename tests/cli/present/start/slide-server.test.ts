@@ -1,17 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { SlideServer } from '../../../../cli/present/start/slide-server.ts'
 import { unusedPort } from '../../support/ports.ts'
+import { createTempDir } from '../../support/fakes.ts'
 
 let folder: string
 
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-server-'))
-})
-
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => void (folder = createTempDir()))
 
 /** Starts a fake server that prints these lines and exits with an error. */
 async function failingServer(lines: readonly string[]): Promise<SlideServer> {

@@ -65,3 +65,21 @@ test('"module check" names the line at which the solution throws in the scenario
   const { stdout } = await freshCommands.run(['course', 'check', 'two-hops'], { cwd: folder })
   expect(stdout).toContain(`The error was thrown in ${join('solutions', 'two-hops', 'relay.ts')}, line ${line}.`)
 })
+
+test('a second module is unaffected by edits to the first module', async () => {
+  const protocol = inFolder('solutions/two-hops/relay.ts')
+  const text = readFileSync(protocol, 'utf8')
+  writeFileSync(protocol, text.replace('message.number > ', 'message.number < '))
+  await peerlab('init', '--module', 'second')
+  expect((await peerlab('run', 'second', '--seed', '7')).stdout).toContain('posts seen by the apps  100%')
+  writeFileSync(protocol, text)
+})
+
+test("a syntax error in the lab's checks is reported with its file and line", async () => {
+  await peerlab('init', '--module', 'broken')
+  const file = inFolder('labs/broken/contract/index.ts')
+  const lines = readFileSync(file, 'utf8').split('\n')
+  const line = lines.findIndex((each) => each.startsWith('export const contract'))
+  writeFileSync(file, lines.with(line, 'export const contract = = labContract({').join('\n'))
+  expect((await peerlab('grade', 'broken')).stderr).toContain(`labs/broken/contract/index.ts:${line + 1}`)
+})

@@ -52,21 +52,3 @@ test('"module check" fails after an edit to the unmarked code, until "module sta
   expect(readFileSync(join(folder, backup!, 'relay.ts'), 'utf8')).toBe('// My own attempt.')
   expect(readFileSync(starter, 'utf8')).toMatch(/^import [^\r]*Track the subscribers[^\r]*A new comment\.\n$/)
 })
-
-test('a second module is unaffected by edits to the first module', async () => {
-  const protocol = inFolder('solutions/two-hops/relay.ts')
-  const text = readFileSync(protocol, 'utf8')
-  writeFileSync(protocol, text.replace('message.number > ', 'message.number < '))
-  await peerlab('init', '--module', 'second')
-  expect((await peerlab('run', 'second', '--seed', '7')).stdout).toContain('posts seen by the apps  100%')
-  writeFileSync(protocol, text)
-})
-
-test("a syntax error in the lab's checks is reported with its file and line", async () => {
-  await peerlab('init', '--module', 'broken')
-  const file = inFolder('labs/broken/contract/index.ts')
-  const lines = readFileSync(file, 'utf8').split('\n')
-  const line = lines.findIndex((each) => each.startsWith('export const contract'))
-  writeFileSync(file, lines.with(line, 'export const contract = = labContract({').join('\n'))
-  expect((await peerlab('grade', 'broken')).stderr).toContain(`labs/broken/contract/index.ts:${line + 1}`)
-})

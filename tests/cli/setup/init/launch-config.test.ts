@@ -1,16 +1,15 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { runInNewContext } from 'node:vm'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { addLaunchConfigurations, launchConfigurations, launchFile } from '../../../../cli/setup/init/launch-config.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
+import { createTempDir } from '../../support/fakes.ts'
 
 const ours = launchConfigurations(projectRoot).map(({ name }) => name)
 
 function update(before: string | undefined, mayEdit = true) {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-launch-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir()
   const path = join(dir, launchFile)
   if (before !== undefined) {
     mkdirSync(dirname(path))

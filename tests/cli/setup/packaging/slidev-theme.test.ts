@@ -1,12 +1,11 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { writeSlidevTheme } from '../../../../cli/setup/packaging/slidev-theme.ts'
+import { createTempDir } from '../../support/fakes.ts'
 
 test('every import in the packed theme resolves to one of its own files or dependencies', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-theme-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTempDir()
   writeSlidevTheme(folder)
   const { dependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { dependencies: object }
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /\.(?:vue|css)$/.test(name))

@@ -3,20 +3,9 @@
  * all.
  */
 import { execFileSync } from 'node:child_process'
-import fs, {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import fs, { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { createOrUpdateClass, type NewClassRequest } from '../../../../cli/setup/student-repo/new-class.ts'
 import { UsageError } from '../../../../cli/shared/failure.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
@@ -25,6 +14,7 @@ import { replaceBuiltin } from '../../support/replace-builtin.ts'
 import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { starterFiles } from '../../../../cli/labs/workspace/workspace-files.ts'
+import { createTempDir } from '../../support/fakes.ts'
 
 /** The copy of the labs under `labsFolder` has no test files. */
 const testFiles = new Map(
@@ -37,8 +27,7 @@ const testFiles = new Map(
 let folder: string
 const at = (name: string): string => join(folder, name)
 const read = (name: string): string => readFileSync(at(name), 'utf8')
-beforeEach(() => void (folder = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab-new-class-')))))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => void (folder = createTempDir()))
 
 /** @param env environment variables to override */
 function make(

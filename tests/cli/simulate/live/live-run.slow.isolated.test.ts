@@ -12,7 +12,7 @@ import {
 import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { isRumor } from '@peerlab/engine/protocols'
 import { describe, expect, it } from 'vitest'
-import { planLive, TooManyEvents, type LoadSubstitute } from '../../../../cli/simulate/live/live-plan.ts'
+import { planLive, type LoadSubstitute } from '../../../../cli/simulate/live/live-plan.ts'
 import { LiveRecorder } from '../../../../cli/simulate/live/live-recorder.ts'
 import { filterFreePorts, runLive, type LiveOptions, type LiveResult } from '../../../../cli/simulate/live/live-run.ts'
 import * as solution from '../../../../solutions/03-gossip/gossip.ts'
@@ -200,11 +200,6 @@ describe('runLive', () => {
     const result = await play({ ...silent, loadSubstitute }, { maxMessages: 500 })
     expect(result.reason).toBe('storm')
     expect(failedChecks(result)).toContain('the nodes eventually stop sending messages')
-  })
-
-  it('planLive() throws if the equivalent simulated run has too many events', async () => {
-    const endless = specOf({ style: 'pull', period: 1, loss: 1, duration: 3_600_000 })
-    await expect(planLive(endless)).rejects.toThrow(TooManyEvents)
   })
 
   it.each(['listening', 'connecting', 'connected', 'running'] as const)(

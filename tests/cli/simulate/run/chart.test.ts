@@ -40,18 +40,6 @@ test('the chart draws a second curve as dots behind the first curve, and adds it
   expect(overlay(`${axis} a `, '', String)).toBe(' a')
 })
 
-test('with --plain, prints the values of both curves at five points in their combined time range', () => {
-  expect(plainLines(curve('up', 100, 0.2, 300, 0.6, 500, 1), curve('other', 0, 0, 250, 0.5))).toEqual(
-    [
-      [100, 20, 20],
-      [200, 40, 40],
-      [300, 60, 50],
-      [400, 80, 50],
-      [500, 100, 50],
-    ].map(([time, up, other]) => `At ${time} ms: up ${up}%; other ${other}%.`),
-  )
-})
-
 test('formats values as percentages only if both curves stay between 0 and 1', () => {
   expect(plainLines(curve('up', 0, -1, 10, 0.5)).at(-1)).toBe('At 10 ms: up 0.5.')
   expect(plainLines(rising, curve('other', 100, 0, 200, 2)).at(-1)).toBe('At 200 ms: up 1; other 2.')

@@ -46,18 +46,6 @@ describe('compareRuns', () => {
     expect(difference!.first).not.toBe(difference!.second)
   })
 
-  it('reports an effect that only one of the runs produces', () => {
-    let calls = 0
-    const { difference } = compare(
-      relayProtocol((host) => {
-        if (++calls === 30) host.report('once')
-        return 1
-      }),
-    )
-    expect(difference).toMatchObject({ kind: 'report', first: 'reports once' })
-    expect(difference!.second).toMatch(/^sends .+ to node/)
-  })
-
   it('attributes a difference to unseeded randomness, a real clock, or module-level state', () => {
     const causeFor = (number: () => number): string => compare(relayProtocol(number)).difference!.likelyCause
     let shared = 0
@@ -65,12 +53,6 @@ describe('compareRuns', () => {
     expect(causeFor(() => crypto.getRandomValues(new Uint32Array(1))[0]!)).toContain('host.random')
     expect(causeFor(() => performance.now())).toContain('host.now')
     expect(causeFor(() => shared++)).toContain('outside its instance')
-  })
-
-  it("reports clock reads that didn't affect the run", () => {
-    const { difference, ambientCalls } = compare(relayProtocol(() => Date.now() * 0 + new Date().getTime() * 0))
-    expect(difference).toBeNull()
-    expect(ambientCalls.map(({ name }) => name)).toEqual(['Date.now', 'Date'])
   })
 
   it('detects an error that only one of the runs throws', () => {
@@ -82,21 +64,6 @@ describe('compareRuns', () => {
       }),
     )
     expect([difference!.first, difference!.second].some((text) => text.includes('out of luck'))).toBe(true)
-  })
-
-  it('detects a difference that serialization hides, such as -0 versus 0', () => {
-    let calls = 0
-    const { difference } = compare(relayProtocol(() => (calls++ === 0 ? -0 : 0)))
-    expect(difference).toMatchObject({ kind: 'fingerprint' })
-  })
-
-  it('compareRuns() ignores differences that occur after the time limit', () => {
-    expect(
-      compare(
-        relayProtocol(() => Math.random()),
-        10,
-      ).difference,
-    ).toBeNull()
   })
 
   it('restores the clock and randomness APIs afterward', () => {

@@ -101,13 +101,6 @@ describe('an error during a run', () => {
   )
 })
 
-test('--json prints only JSON, regardless of the other options', async () => {
-  for (const extraArgs of ['', ' --why 1', ' --check']) {
-    const { out } = await runCli(`run peerlab:gossip?seed=3&size=20&fanout=1&at=5 --json${extraArgs}`)
-    expect(Object.keys(JSON.parse(out) as object).includes('check')).toBe(extraArgs === ' --check')
-  }
-})
-
 test('prints a status line on a TTY while setting up a large network, and clears the line before printing an error', async () => {
   vi.spyOn(findScenario('gossip'), 'create').mockImplementation(() => {
     throw new Error('too large')

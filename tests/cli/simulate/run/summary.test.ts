@@ -162,8 +162,12 @@ test.each(['run.txt', 'run-errors.txt'])('"peerlab run" prints what %s shows', a
 })
 
 test.each([
+  [
+    '--set size=12 --set rumors=2 --why 4:m0',
+    /\nWhy\? Node 4 has had m0 since .*\n.* to publish m0\n.* from node 6\n$/,
+  ],
   ['--set rumors=0 --why 1', /\n\n--why has nothing to explain.*\n$/],
   ['--set size=20 --set rumors=0', /not reached\n[^┤┼]*$/],
-])('with %s, no rumor is explained or charted', async (flags, ending) => {
+])('with %s, the output ends with %s', async (flags, ending) => {
   expect((await call(['run', 'gossip', '--seed', '3', ...flags.split(' ')])).stdout).toMatch(ending)
 })

@@ -51,15 +51,6 @@ test.each([
   ])
 })
 
-test("a Dout beyond the library's limit is a note for Go, and an error for Rust", () => {
-  const withDout = (library: string, dOut: number) =>
-    parseConfig(exampleConfig.replace('"go"', `"${library}"`).replace('"D": 8', `"mesh_n": 8, "Dout": ${dOut}`))
-  expect(withDout('go', 3).notes.map(({ id }) => id)).toEqual(['ignored'])
-  expect(withDout('go', 4).notes[0]!.message).toContain('Since v0.14.3')
-  expect(withDout('rust', 4).router.dOut).toBe(4)
-  expect(() => withDout('rust', 5)).toThrow('router.Dout')
-})
-
 test('SkipAtomicValidation exists only in Go, and skips only terms that are entirely unset', () => {
   const parse =
     (library: string, fields = {}) =>

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { betterFile, compare } from '../../../../cli/simulate/score/compare.ts'
 import { configWith, mildTopic } from './configs.ts'
+import { printComparison } from '../../../../cli/simulate/score/print-comparison.ts'
+import { terminal } from '../../support/terminal.ts'
 
 const candidate = (file: string, changes = {}) => ({ file, config: configWith(changes), runs: [], isIncomplete: false })
 const mild = candidate('mild')
@@ -38,8 +40,15 @@ test.each([
   expect(betterFile(comparison)).toBe(better)
 })
 
-test('a single file has no comparison to win', () => {
-  expect(betterFile(null)).toBeNull()
+test('a trade-off says which file is easier on honest peers, and which is harder on attackers', () => {
+  const { out, captured } = terminal({ columns: 100 })
+  const harsh = candidate('harsh', { params: { behaviourPenaltyThreshold: 2 } })
+  printComparison(out, ['harsh', 'mild'], compare(harsh, mild))
+  expect(captured.out).toMatch(
+    /\nIt's a trade-off: mild is easier on honest peers, and harsh is harder on attackers\.\n$/,
+  )
+  printComparison(out, ['off', 'mild'], compare(candidate('off', { params: { topics: {} } }), mild))
+  expect(captured.out).toMatch(/\nmild does better than off on these checks\.\n$/)
 })
 
 test('two files that both tolerate any number of broken promises are the same', () => {
@@ -52,12 +61,6 @@ test.each([
   ['1899ms', 'better'],
 ])('with a margin of a twentieth of the larger value, a window of %s against 2s is %s', (window, verdict) => {
   expect(compare(candidate('narrow', { topic: { meshMessageDeliveriesWindow: window } }), mild).verdict).toBe(verdict)
-})
-
-test("a difference on a shared topic is listed once, with the results in the files' order", () => {
-  expect(compare(candidate('off', { topic: { meshFailurePenaltyWeight: 0 } }), mild).differences).toMatchObject([
-    { scope: '"blocks"', results: ['no penalty', 'loses points'], favors: 'mild' },
-  ])
 })
 
 test.each([

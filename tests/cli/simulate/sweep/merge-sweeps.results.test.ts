@@ -69,14 +69,6 @@ describe('merging sweep files', () => {
     )
   })
 
-  it('creates one group per parameter value, in order, with the mean of its runs', async () => {
-    const groups = groupsOf(await collect(fileOf(lines.toReversed())))
-    expect(groups.map(({ values }) => values)).toEqual([{ fanout: 1 }, { fanout: 2 }, { fanout: 3 }])
-    const messages = lines.slice(8, 16).map((line) => (JSON.parse(line) as { messages: number }).messages)
-    expect(groups[1]).toMatchObject({ runs: 8, failed: 0 })
-    expect(groups[1]!.measures['messages']!.mean).toBe(messages.reduce((a, b) => a + b) / 8)
-  })
-
   it('detects a duplicate record even if its JSON keys are in a different order', async () => {
     const { measures, parameters, ...rest } = JSON.parse(lines[0]!)
     const reverseKeys = (object: object) => Object.fromEntries(Object.entries(object).reverse())

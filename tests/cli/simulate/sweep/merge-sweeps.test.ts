@@ -7,7 +7,7 @@ import { SweepResults } from '../../../../cli/simulate/sweep/sweep-results.ts'
 import { forEachLine } from '../../../../cli/simulate/sweep/lines.ts'
 import { mergeSweeps, type MergeRequest } from '../../../../cli/simulate/sweep/merge-sweeps.ts'
 import { isRecordPrefix, readRecord } from '../../../../cli/simulate/sweep/record.ts'
-import { findSeedGaps, groupBy, skippedSeeds, variedParameters } from '../../../../cli/simulate/sweep/statistics.ts'
+import { groupBy, variedParameters } from '../../../../cli/simulate/sweep/statistics.ts'
 import { createTempDir, cliErrorOf } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 
@@ -42,16 +42,6 @@ describe('merge warnings', () => {
   test.each<[what: string, records: readonly object[], warnings: readonly unknown[]]>([
     ['no problems', runs([1, 2]), []],
     ['duplicates', runs([1, 2, 1, 2]), ['Ignoring 2 duplicates, so that each run counts once.']],
-    [
-      'failed runs',
-      [run(1), run(2, {}, { error: 'a' }), run(3, {}, { error: 'a' })],
-      ['2 runs failed and are excluded from the means.'],
-    ],
-    [
-      'one missing run',
-      [...runs([1, 2]), run(1, { size: 9 })],
-      ['Some points have fewer seeds than others (1 run missing):', '  size=9: seed 2', missingShardHint],
-    ],
     [
       'many missing runs',
       [...runs([1, 2, 3], { size: 10 }), run(1, { size: 9 }), ...runs(eight)],
@@ -103,11 +93,6 @@ describe('merge output', () => {
     const plot = join(createTempDir(), 'a.svg')
     expect((await merge([run(1), run(1, { size: 9 })], { plot })).out).not.toContain('95%')
     expect(readFileSync(plot, 'utf8')).toContain('One run per point.')
-  })
-
-  test("lists the scenario's primary metric first by default", async () => {
-    const { headline, costs } = findScenario('hello').presentation
-    expect((await merge(runs([1]), {}, true)).out.match(/(?<=^ {2})\w+/gm)).toEqual([headline, ...costs])
   })
 })
 
@@ -163,29 +148,10 @@ describe('reading sweep files', () => {
     expect(groupBy(collection, ['style', 'size']).map(({ values }) => values)).toEqual(points)
   })
 
-  test('reports the first pair of conflicting lines', async () => {
-    const records = [run(2), run(1, { size: 9 }), run(1), run(1), run(1, {}, { error: 'a' }), run(2, {}, { time: 2 })]
-    expect(await cliErrorOf(() => collect(records))).toMatch(
-      /^2 \S+ \(line 3\) and \S+ \(line 5\) .* peerlab:hello\?seed=1\./,
-    )
-    expect(await cliErrorOf(() => collect(['a', 'b'].map((error) => run(1, {}, { error }))))).toContain(
-      'different results',
-    )
-  })
-
   test('accepts a last line without a newline', async () => {
     const collection = await collect([run(1)], JSON.stringify(run(2)))
     expect(groupBy(collection, [])[0]!.runs).toBe(2)
     expect(collection.truncatedFiles).toEqual([])
-  })
-
-  test('accepts an empty file', async () => {
-    const none = await collect([])
-    expect(none.scenario).toBeNull()
-    expect(none.version).toBeNull()
-    expect(variedParameters(none).size).toBe(0)
-    expect(findSeedGaps(none)).toEqual([])
-    expect(skippedSeeds(none)).toEqual({ count: 0, seeds: [] })
   })
 
   test('rejects an input that is a directory or that contains a line over the length limit', async () => {

@@ -1,36 +1,25 @@
 /** Tests that a results file resumes correctly, rejects foreign content, and never keeps a partial line. */
 import { engineVersion } from '@peerlab/engine'
-import {
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs'
-import { hostname, tmpdir } from 'node:os'
+import { existsSync, readdirSync, readFileSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
+import { hostname } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { Lock } from '../../../../cli/shared/batch/lock.ts'
 import { SweepPlan } from '../../../../cli/simulate/sweep/plan.ts'
 import { failedLine, finishedLine } from '../../../../cli/simulate/sweep/record.ts'
 import { ResultFile, type ExistingRuns } from '../../../../cli/simulate/sweep/result-file.ts'
 import { unsharded } from '../../../../cli/shared/batch/shard.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { createTempDir } from '../../support/fakes.ts'
 import { mockDisk } from '../../../support/mock-disk.ts'
 
 let folder: string
 let path: string
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab räume '))
+  folder = createTempDir()
   path = join(folder, 'sweep.jsonl')
 })
-
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const plan = new SweepPlan({
   scenario: 'gossip',

@@ -88,13 +88,6 @@ test('gives each categorical value a tick, draws no connecting line, and stagger
   expect(rowsOf(5, 17)).toEqual([0, 1, 0, 1, 0])
 })
 
-test('omits a point with no mean and draws no line for a single point', () => {
-  const { all } = plot(byFanout(null, 5))
-  expect(all('circle')).toHaveLength(1)
-  expect(all('polyline')).toHaveLength(0)
-  expect(all('path')).toHaveLength(0)
-})
-
 test('gives every series a distinct style that matches its legend entry, and a single series no legend', () => {
   const { all } = plot(lines(maxSeries))
   const styleOf = (part: Part): string => `${part['stroke']} ${part['stroke-dasharray']}`

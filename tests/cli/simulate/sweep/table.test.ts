@@ -30,6 +30,11 @@ test('omits the "failed", "none", and interval columns when they are unused, and
   ])
 })
 
+test('with --plain, a sweep without parameters is one group', () => {
+  const lines = tableLines(terminal({ plain: true }), { ...shape, by: [], measures: [count] }, [groupOf({}, 5)])
+  expect(lines).toEqual(['All: 9 runs.', '  messages: mean 5, from 9 runs.'])
+})
+
 test("metrics that don't fit move to additional tables, with at least one metric in each table", () => {
   const wide = { ...shape, by: [], measures: [share, time, count] }
   const one = [groupOf({}, 1)]
@@ -40,18 +45,6 @@ test("metrics that don't fit move to additional tables, with at least one metric
     .join('\n')
     .split('\n\n')
   expect(tables.map((table) => table.split('\n')[0]!.trim())).toEqual(['coverage  time', 'messages'])
-})
-
-test('with --plain, reports the same values in sentences', () => {
-  expect(tableLines(terminal({ plain: true }), shape, groups)).toEqual([
-    ...['With style push, fanout 1: 9 runs.', '  time: mean 1,235 ms, plus or minus 12 ms, from 9 runs.'],
-    ...['With style lazy-push, fanout 10: 9 runs (2 failed).', '  time: mean 7 ms, from 1 run; no value in 8 runs.'],
-    ...['With style pull, fanout 2: 9 runs.', '  time: no mean; no value in 9 runs.'],
-  ])
-  expect(tableLines(terminal({ plain: true }), { ...shape, by: [], measures: [count] }, [groupOf({}, 5)])).toEqual([
-    'All: 9 runs.',
-    '  messages: mean 5, from 9 runs.',
-  ])
 })
 
 test.each<[mean: number, half: number | null, factor: number, shown: readonly (string | null)[]]>([

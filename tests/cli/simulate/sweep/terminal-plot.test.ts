@@ -59,6 +59,7 @@ test('the x-axis uses a numeric parameter if possible, and breaks ties by choosi
   expect(
     [across('style', 'loss'), across('loss', 'fanout'), across('mixed', 'loss')].map((data) => data.xParameter),
   ).toEqual(['loss', 'fanout', 'loss'])
+  expect(plotData({ by: ['style', 'loss'], isOrdered: true, measures: [] }, groups, time)!.xParameter).toBe('style')
   expect(across('mixed').isNumeric).toBe(false)
   expect(across('fanout', 'loss', 'unknown').series[0]!.label).toBe('loss=1, unknown=not set')
 })

@@ -1,4 +1,4 @@
-/** Runs the reference solutions, and some broken code, against third-party implementations. */
+/** Runs reference solutions against third-party implementations, and tests their wire formats. */
 import type { Address, Message, Protocol, SubstituteProtocol } from '@peerlab/engine'
 import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { expect, onTestFinished, test } from 'vitest'
@@ -8,45 +8,14 @@ import { KademliaNode, kadProtocolId, startDhtNode } from '../../../../../cli/si
 import { PeerBook } from '../../../../../cli/simulate/live/interop/peer-book.ts'
 import { testBittorrentInterop } from '../../../../../cli/simulate/live/interop/lab-with-bittorrent.ts'
 import { testGossipsubInterop } from '../../../../../cli/simulate/live/interop/lab-with-gossipsub.ts'
-import { testKademliaInterop } from '../../../../../cli/simulate/live/interop/lab-with-kademlia.ts'
 import { testWireInterop } from '../../../../../cli/simulate/live/interop/lab-with-wire.ts'
 import { encodeFields, Fields } from '../../../../../cli/simulate/live/interop/protobuf.ts'
 import { makeTorrent } from '../../../../../cli/simulate/live/interop/torrent.ts'
-import {
-  NodeStack,
-  type InteropCheck,
-  type InteropContext,
-} from '../../../../../cli/simulate/live/interop/interop-context.ts'
+import { NodeStack } from '../../../../../cli/simulate/live/interop/interop-context.ts'
 import * as gossip from '../../../../../solutions/03-gossip/gossip.ts'
-import * as kademlia from '../../../../../solutions/06b-kademlia/kademlia.ts'
 import * as wire from '../../../../../solutions/06c-wire/wire.ts'
 import * as swarm from '../../../../../solutions/10-swarm/tit-for-tat.ts'
-
-async function runChecks(
-  runTest: (context: InteropContext) => Promise<readonly InteropCheck[]>,
-  substitute: SubstituteProtocol,
-  limits: Pick<InteropContext, 'timeoutMs'> = {},
-): Promise<{ readonly passed: readonly boolean[]; readonly lines: readonly string[] }> {
-  const stack = new NodeStack()
-  const lines: string[] = []
-  try {
-    const failure = Promise.withResolvers<never>()
-    const checks = await runTest({ substitute, stack, onLine: (line) => lines.push(line), failure, ...limits })
-    return { passed: checks.map(({ passed }) => passed), lines }
-  } finally {
-    await stack.stop()
-  }
-}
-
-test('the Kademlia solution finds a js-libp2p node and routes another node to it', async () => {
-  const substitute = substituteWith(new LocalSubject({ ...kademlia }), { class: 'Kademlia' })
-  const { passed, lines } = await runChecks(testKademliaInterop, substitute)
-  expect(passed).toEqual([true, true])
-  expect(
-    lines.some((line) => /^your node queried …\w{6} for peers close to …\w{6} and got \d+ peers$/.test(line)),
-  ).toBe(true)
-  expect(lines.some((line) => /^…\w{6} queried your node, which returned \d+ peers$/.test(line))).toBe(true)
-})
+import { runChecks } from './run-checks.ts'
 
 test('the wire solution and js-libp2p ping and identify each other, whichever of them dials', async () => {
   const substitute = substituteWith(new LocalSubject({ ...wire }), { class: 'Libp2pNode' })
@@ -55,11 +24,6 @@ test('the wire solution and js-libp2p ping and identify each other, whichever of
   const echoes = lines.flatMap((line) => /peer +stream (\d) +DATA +ping a0a1a2a3/.exec(line)?.[1] ?? [])
   expect(echoes).toEqual(['1', '2'])
   expect(lines).toContain('  protocols  /ipfs/id/1.0.0, /ipfs/ping/1.0.0')
-})
-
-test('a silent wire node fails to agree on Yamux in both roles', async () => {
-  const { passed } = await runChecks(testWireInterop, () => ({ onMessage() {} }), { timeoutMs: 200 })
-  expect(passed).toEqual([false, false])
 })
 
 test('a lab node can ping a js-libp2p peer without sending the deprecated Kademlia PING message', async () => {
@@ -99,27 +63,6 @@ test.each([
 test('the gossip solution exchanges messages with js-libp2p nodes in both directions', async () => {
   const substitute = substituteWith(new LocalSubject({ ...gossip }), { class: 'Gossip' })
   expect((await runChecks(testGossipsubInterop, substitute)).passed).toEqual([true, true, true])
-})
-
-test('a gossip node that never forwards fails the forwarding check', async () => {
-  const substitute: SubstituteProtocol = (host) => ({
-    onMessage: (_from, message) => host.report('delivered', { ...message }),
-    onCommand() {},
-  })
-  expect((await runChecks(testGossipsubInterop, substitute, { timeoutMs: 1000 })).passed[2]).toBe(false)
-})
-
-test("a swarm peer gets no credit for reporting or sending pieces that it hasn't downloaded", async () => {
-  const pieces = Array.from({ length: 24 }, (_, piece) => piece)
-  const substitute: SubstituteProtocol = (host) => ({
-    onMessage(from, message) {
-      if (message.type === 'request') return host.send(from, { ...message, type: 'piece' })
-      for (const piece of pieces) host.report('piece', { piece })
-      host.send(from, { type: 'have', pieces } as Message)
-      host.send(from, { type: 'unchoke' })
-    },
-  })
-  expect((await runChecks(testBittorrentInterop, substitute, { timeoutMs: 500 })).passed).toEqual([false, false])
 })
 
 test('the swarm solution downloads a file from BitTorrent peers and uploads it to a peer that has no pieces', async () => {

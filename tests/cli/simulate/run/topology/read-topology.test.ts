@@ -58,6 +58,8 @@ describe('an edge list', () => {
     ['a qualified latency name', 'from,to,max_latency,avgLatencyMs\na,b,9,5\nb,c,9,7'],
     ['both a plain and a qualified name', 'from,to,mean latency,latency\na,b,9,5\nb,c,9,7'],
     ['UTF-16', Buffer.from('\ufeffa\tb\t5\r\nb\tc\t7', 'utf16le')],
+    ["Gephi's columns", 'Source,Target,Type,Id,Weight,latency_ms\na,b,Undirected,0,1.0,5\nb,c,Undirected,1,1.0,7'],
+    ['a byte order mark', '\ufeffFrom;To;Latency (ms)\na;b;5\nb;c;7'],
     ['gzip compression', gzipSync('a b 5\nb c 7')],
   ])('an edge list is parsed correctly with %s', (_, content) => expect(linksOf(content)).toBe('0-1 5, 1-2 7'))
 
@@ -75,6 +77,9 @@ describe('an edge list', () => {
   test("uses Gephi's Type column to decide whether an edge is directed", () => {
     expect(linksOf('Source,Target,Type\na,b,Directed\nb,c,Undirected')).toBe('0>1, 1-2')
   })
+
+  test('numbers nodes with numeric names in numeric order', () =>
+    expect(linksOf('2,10,5\n3,10,1')).toBe('0-2 5, 1-2 1'))
 
   test('an edge list may give each direction of a link its own latency', () =>
     expect(linksOf('a,b,5\nb,a,7')).toBe('0>1 5, 1>0 7'))

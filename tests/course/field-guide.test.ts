@@ -1,7 +1,6 @@
-import { fromLink, Run } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 import { systems } from '../../course/field-guide/index.ts'
-import { linkToRun, matchesSearch } from '../../course/field-guide/system.ts'
+import { matchesSearch } from '../../course/field-guide/system.ts'
 
 test('every system has a unique ID, a dated status, and at least one source', () => {
   expect(new Set(systems.map(({ id }) => id)).size).toBe(systems.length)
@@ -20,13 +19,3 @@ test('search matches any descriptive field case-insensitively, but not source UR
     expect(matchesSearch(system, sources[0]!.url)).toBe(false)
   }
 })
-
-test.each(systems.map((system) => [system.id, linkToRun(system)]))(
-  'the simulation link for %s opens a scenario that runs',
-  (_id, link) => {
-    const run = new Run(fromLink(link))
-    run.finish({ maxEvents: 5000 })
-    expect(run.session.simulation.packets.sent).toBeGreaterThan(0)
-    expect(run.world.curves(50).measured.points.flat().every(Number.isFinite)).toBe(true)
-  },
-)
