@@ -6,12 +6,10 @@ import { relative } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { parseCLI, type InlineConfig } from 'vitest/node'
 import { ProgressReporter } from './tests/support/progress-reporter.ts'
-import { domProject, isolatedProject, nodeProject, publishedProject } from './tests/support/projects.ts'
+import { domProject, isolatedProject, nodeProject, publishedOptions } from './tests/support/projects.ts'
+import { releaseParts } from './tests/support/release-parts.ts'
 import { EndToEndFirstSequencer } from './tests/support/sequencer.ts'
 
-const slowTests = 'tests/**/*.slow.*'
-const releaseTests = 'tests/**/*.release.*'
-const publishedTests = 'tests/published/*.test.ts'
 /** tests/new-module is a fixture. */
 const otherSuites = ['tests/{languages,new-module}/**']
 
@@ -24,16 +22,29 @@ const endToEnd: InlineConfig = {
   env: { PEERLAB_TEST_CHILD_SERVERS: '1' },
 }
 
-/** The scripts in package.json select a tier's projects by their common prefix. */
-function tier(name: string, suffix: string, exclude: string[], nodeOptions: InlineConfig = {}) {
-  const files = (kind: string): string[] => [`tests/**/*${suffix}${kind}.test.ts`]
+/**
+ * Returns a project for each way to run the files with these stems, which end before `.dom.test.ts` or `.test.ts`. The
+ * scripts in package.json select them by their common prefix.
+ */
+function projects(name: string, stems: string[], excluded: string[], options: InlineConfig, nodeOptions = {}) {
+  const files = (kind: string): string[] => stems.map((stem) => `tests/${stem}${kind}.test.ts`)
   const dom = files('.dom')
   const isolated = files('.isolated')
+  const exclude = [...excluded, ...otherSuites]
   return [
-    nodeProject({ name, include: files(''), exclude: [...exclude, ...dom, ...isolated], ...nodeOptions }),
-    domProject({ name: `${name}-dom`, include: dom, exclude }),
-    isolatedProject({ name: `${name}-isolated`, include: isolated, exclude }),
+    nodeProject({ name, include: files(''), exclude: [...exclude, ...dom, ...isolated], ...options, ...nodeOptions }),
+    domProject({ name: `${name}-dom`, include: dom, exclude, ...options }),
+    isolatedProject({ name: `${name}-isolated`, include: isolated, exclude, ...options }),
   ]
+}
+
+function releaseProjects() {
+  return Object.entries(releaseParts).flatMap(([part, prefixes], index, parts) => {
+    const stems = prefixes.map((prefix) => `${prefix}*.{release,sampled}`)
+    const earlier = parts.slice(0, index).flatMap(([, each]) => each.map((prefix) => `tests/${prefix}*`))
+    const nodeOptions = part === 'published' ? publishedOptions : endToEnd
+    return projects(`release-${part}`, stems, earlier, { provide: { isRelease: true } }, nodeOptions)
+  })
 }
 
 /** `npx vitest labs/03-gossip` asks for a student's lab, although the filter also matches tests/labs/03-gossip. */
@@ -46,10 +57,9 @@ function namesOnlyLabs(): boolean {
 const ownTests = defineConfig({
   test: {
     projects: [
-      ...tier('quick', '', [slowTests, releaseTests, ...otherSuites]),
-      ...tier('full', '.slow', otherSuites, endToEnd),
-      ...tier('release', '.release', [publishedTests, ...otherSuites], endToEnd),
-      publishedProject({ name: 'release-published', include: [publishedTests] }),
+      ...projects('quick', ['**/*'], ['tests/**/*.{slow,sampled,release}.*'], {}),
+      ...projects('full', ['**/*.{slow,sampled}'], [], {}, endToEnd),
+      ...releaseProjects(),
     ],
     globalSetup: ['tests/support/starter-workspace.ts', 'tests/support/browser-setup.ts'],
     reporters: ['minimal', new ProgressReporter()],

@@ -18,8 +18,8 @@ jobs:
   check:
     name: ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
-    # .ci/run takes about 30 minutes on two cores. A slow runner, or Windows, can take twice as long.
-    timeout-minutes: 75
+    # .ci/run takes up to 20 minutes on two cores. A slow runner, or Windows, can take twice as long.
+    timeout-minutes: 50
     strategy:
       fail-fast: false
       matrix:

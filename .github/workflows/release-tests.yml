@@ -12,14 +12,16 @@ permissions:
 
 jobs:
   test:
-    name: ${{ matrix.os }}
+    name: ${{ matrix.part }} on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
-    # They take about 20 minutes on two cores, including the builds. A slow runner, or Windows, can take twice as long.
-    timeout-minutes: 75
+    # A part takes up to 10 minutes on two cores. A slow runner, or Windows, can take twice as long.
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04, macos-latest, windows-latest]
+        # See tests/support/release-parts.ts.
+        part: [labs-1, labs-2, labs-judging, labs-released, published, engine, slides, site, browser, package, vitest, rest]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -30,4 +32,6 @@ jobs:
           node-version: 22
           cache: npm
       - run: npm ci
-      - run: npm run test:release
+      - if: runner.os == 'Linux' && matrix.part == 'browser'
+        run: .ci/install-webkit
+      - run: npx vitest run --project="release-${{ matrix.part }}*"

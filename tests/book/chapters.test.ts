@@ -104,7 +104,7 @@ describe.each(chapterFiles().map(({ id }) => id))('chapter %s', (id) => {
   test.skipIf(id === essayId)("has its numbers checked by its deck's test file", () => {
     expect(existsSync(join(import.meta.dirname, `${module}.ts`))).toBe(true)
     const dir = join(import.meta.dirname, '..', 'slides', module)
-    const path = ['slides.test.ts', 'slides.slow.test.ts'].map((name) => join(dir, name)).find(existsSync)
+    const path = ['slides.test.ts', 'slides.release.test.ts'].map((name) => join(dir, name)).find(existsSync)
     const deckTest = readFileSync(path, 'utf8')
     expect(deckTest).toContain(`import '../../book/${module}.ts'`)
   })

@@ -1,4 +1,4 @@
-/** Repeats grades.slow.test.ts in the sandbox, which adds its own limits and takes several times as long. */
+/** Repeats grades.sampled.test.ts in the sandbox, which adds its own limits and takes several times as long. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'

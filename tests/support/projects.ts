@@ -43,9 +43,9 @@ export function isolatedProject(options: InlineConfig): Project {
 }
 
 /** Also compares each file's results with the table in docs/published-results.md. */
-export function publishedProject(options: InlineConfig): Project {
-  const setupFiles = [...sharedProcessSetup, 'tests/published/setup.ts']
-  return nodeProject({ testTimeout: 600_000, setupFiles, ...options })
+export const publishedOptions: InlineConfig = {
+  testTimeout: 600_000,
+  setupFiles: [...sharedProcessSetup, 'tests/published/setup.ts'],
 }
 
 /** Runs tests through Vite, with a DOM, Vue components, and module mocks. */

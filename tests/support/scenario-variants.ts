@@ -66,3 +66,8 @@ export function variantsOf({ id, parameters }: Scenario): Values[] {
     ...overrides,
   }))
 }
+
+/** These scenarios stand for the others on a push. Together they use payloads, connections, NATs, and storage. */
+export function isRepresentative({ id }: Scenario): boolean {
+  return ['bootstrap', 'file-distribution', 'gossip', 'kademlia', 'nat-traversal', 'partition'].includes(id)
+}

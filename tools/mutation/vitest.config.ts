@@ -17,7 +17,7 @@ export default defineConfig({
       'tests/cli/simulate/score/*.test.ts',
       'tests/engine/judging/{search,fuzz.one-node}.test.ts',
     ],
-    exclude: ['**/*.{slow,release}.*'],
+    exclude: ['**/*.{slow,sampled,release}.*'],
     // Stryker does the reporting.
     reporters: [{}],
     isolate: false,

@@ -1,5 +1,5 @@
 /**
- * These tests apply to every challenge. `tests/engine/judging/draw.slow.test.ts` checks that each reference solution earns a
+ * These tests apply to every challenge. `tests/engine/judging/draw.sampled.test.ts` checks that each reference solution earns a
  * gold medal.
  */
 import { judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'

@@ -1,4 +1,4 @@
-/** Tests voting in one presenter window. tests/e2e/browser/stage.slow.test.ts covers syncing between windows. */
+/** Tests voting in one presenter window. tests/e2e/browser/stage.sampled.test.ts covers syncing between windows. */
 import { expect, test, vi } from 'vitest'
 import { countdownEntry, slidePositionEntry, questionEntry, votesEntry } from '../../../stage/protocol/messages.ts'
 import { cases, fc } from '../../support/fast-check.ts'

@@ -9,6 +9,7 @@ import { parse as parseYaml } from 'yaml'
 import { ProgressFile, type Progress } from '../../cli/labs/progress.ts'
 import { SweepResults } from '../../cli/simulate/sweep/sweep-results.ts'
 import { peerlab } from '../cli/support/peerlab.ts'
+import { sample } from '../support/sample.ts'
 import { copyRelease, newFiles, releases } from './releases.ts'
 import { namesMissingFrom, readSurface, type Surface } from './surface.ts'
 
@@ -48,7 +49,8 @@ describe.each(releases)('compatibility with release %s', (release) => {
 
   if (has('links.txt'))
     it('every replay link reproduces its fingerprint', () => {
-      for (const [link, fingerprint] of readLines('links.txt').map((line) => line.split(' ')))
+      const lines = sample(readLines('links.txt'), (_, i) => i % 8 === 0)
+      for (const [link, fingerprint] of lines.map((line) => line.split(' ')))
         expect.soft(fingerprintOf(fromLink(link!)), link).toBe(fingerprint)
     })
 

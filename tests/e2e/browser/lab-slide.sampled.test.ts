@@ -5,6 +5,7 @@ import { afterAll, beforeAll, beforeEach, expect, inject, test } from 'vitest'
 import { strings } from '../../../ui/player/strings.ts'
 import { applyMistake } from '@peerlab/engine/judging'
 import { mistakes } from '../../../solutions/03-gossip/mistakes.ts'
+import { releaseTest, sample } from '../../support/sample.ts'
 import { eventually, DemoPage, slideNumber } from '../support/demo.ts'
 import { slideWith } from '../support/slides.ts'
 import { codeHash, solution, starter, Student } from '../support/student.ts'
@@ -98,7 +99,10 @@ async function expectMessage(text: string, expected: RegExp): Promise<void> {
   expect(await alert.innerText()).toContain(strings.repairLab(deck))
 }
 
-test.each(failures)('shows an error for a lab file that %s', (_what, text, expected) => expectMessage(text, expected))
+test.each(sample(failures, ([what]) => what === 'imports a forbidden module'))(
+  'shows an error for a lab file that %s',
+  (_what, text, expected) => expectMessage(text, expected),
+)
 
 test('runs the lab file again once it is fixed', async () => {
   student.save(solution)
@@ -116,7 +120,7 @@ test('the slide shows an error for an infinite loop, still allows navigation, an
   await expectRunOf(solution)
 })
 
-test('a failed check’s replay link opens the debugger on the student’s code at the failing event', async () => {
+releaseTest('a failed check’s replay link opens the debugger on the student’s code at the failing event', async () => {
   const mistake = mistakes.find(({ name }) => name === 'ignores-ttl')!
   const text = applyMistake(solution, mistake)
   student.save(text)

@@ -6,6 +6,7 @@ import { recordPicture } from '../../recording/record-picture.ts'
 import { compareRuns } from '../../ui/pictures/compare-runs.ts'
 import { PictureRun, requestFor, sceneWith } from '../../ui/pictures/lab-picture.ts'
 import { importLabCode, importStarter } from '../support/import-lab-code.ts'
+import { sample } from '../support/sample.ts'
 
 const root = new URL('../../', import.meta.url)
 const load = (path: string) => import(new URL(path, root).href)
@@ -47,7 +48,9 @@ async function drawCode(lab, step: string, code) {
 /** In these scenes, a single run of the starter does nothing that correct code couldn't. */
 const showsNoFault = ['secret', 'restart', 'choose', 'attack'].map((task) => `05-eclipse/${task}`)
 
-describe.each(labs)('$id', (lab) => {
+const sampled = sample(labs, ({ id }) => ['03-gossip', '04-partitions', '10-swarm'].includes(id))
+
+describe.each(sampled)('$id', (lab) => {
   const tasks = lab.tasks.map(({ id }) => id)
 
   test('every scene belongs to a task', async () => {
@@ -66,7 +69,7 @@ describe.each(labs)('$id', (lab) => {
   })
 })
 
-describe.each(labs.filter(({ id }) => id >= '09'))('the core of $id', (lab) => {
+describe.each(sampled.filter(({ id }) => id >= '09'))('the core of $id', (lab) => {
   const core = lab.tasks.filter(({ tier }) => tier === 'core').map(({ id }) => id)
   const codeAfter = (task: string) => importLabCode(answerVersions(lab)[core.indexOf(task)].get(lab.files[0]).text)
 

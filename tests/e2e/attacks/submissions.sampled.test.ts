@@ -7,6 +7,7 @@ import { Grader, type Submission } from '../../../cli/grading/grader.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { releaseTest } from '../../support/sample.ts'
 
 const grader = new Grader({ key: { bytes: new TextEncoder().encode('a key of the tests'), id: '00000000' } })
 afterAll(() => grader.close())
@@ -113,7 +114,7 @@ test('a peer table that never responds fails with a clear message instead of cra
   }
 })
 
-test('correct but slow code still passes', async () => {
+releaseTest('correct but slow code still passes', async () => {
   const solution = readFileSync(join(foldersOf('03-gossip').solution, 'gossip.ts'), 'utf8')
   const handler = 'onMessage(from: Address, message: GossipMessage): void {'
   const slow = solution.replace(

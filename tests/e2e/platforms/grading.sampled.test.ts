@@ -11,6 +11,7 @@ import { classroom50Environment } from '../../cli/grading/formats/classroom50-en
 import { validateReport } from '../../cli/grading/formats/schemas.ts'
 import { peerlab } from '../../cli/support/peerlab.ts'
 import { unzipTo, Workbench } from '../../cli/class/platforms/platforms.ts'
+import { isRelease } from '../../support/sample.ts'
 
 /** We use a lab that grades quickly, because these tests are about the platforms. */
 const lab = '06a-multiaddr'
@@ -63,8 +64,10 @@ beforeAll(() => {
 })
 afterAll(() => bench.dispose())
 
-// The platforms run Linux, so the scripts need a Unix shell.
-describe.skipIf(process.platform === 'win32')("Gradescope's autograder", () => {
+/** The platforms run Linux, so the scripts need a Unix shell. */
+const hasShell = process.platform !== 'win32'
+
+describe.runIf(hasShell)("Gradescope's autograder", () => {
   const root = (): string => join(bench.folder, 'autograder')
   const env = (): { AUTOGRADER_ROOT: string } => ({ AUTOGRADER_ROOT: root() })
 
@@ -137,7 +140,7 @@ describe.skipIf(process.platform === 'win32')("Gradescope's autograder", () => {
   })
 })
 
-describe.skipIf(process.platform === 'win32')("PrairieLearn's grader", () => {
+describe.runIf(isRelease && hasShell)("PrairieLearn's grader", () => {
   const place = (name: string): string => join(bench.folder, name)
 
   beforeAll(async () => {
@@ -166,7 +169,7 @@ describe.skipIf(process.platform === 'win32')("PrairieLearn's grader", () => {
   })
 })
 
-describe.skipIf(process.platform === 'win32' || !hasPython())("Classroom 50's autograder", () => {
+describe.runIf(isRelease && hasShell && hasPython())("Classroom 50's autograder", () => {
   const place = (name: string): string => join(bench.folder, name)
   const grade = (env: { readonly [name: string]: string }): ReturnType<Workbench['run']> =>
     bench.run('python3', [place(`c50/autograders/${lab}/autograder.py`)], env, place('checkout'))

@@ -11,6 +11,7 @@ import { playArena, type ArenaEntry } from '../../../cli/simulate/arena/play-are
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
+import { releaseTest, sample } from '../../support/sample.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-test-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -120,7 +121,10 @@ async function attacker() {
   return [{ name: 'attacker', isSample: true, script: script! }]
 }
 
-test.each(Object.keys(games))('in %s, a broken or malicious submission lowers only its own score', async (lab) => {
+/** Every game plays in the same sandbox, so one game is enough to reach each of its guards. */
+const labs = sample(Object.keys(games), (lab) => lab === '10-swarm')
+
+test.each(labs)('in %s, a broken or malicious submission lowers only its own score', async (lab) => {
   const { result, row } = await playOnce(lab)
   expect(result.tables[0]!.rows).toHaveLength(12)
   for (const name of ['right', 'also-right']) {
@@ -146,7 +150,7 @@ test.each(Object.keys(games))('in %s, a broken or malicious submission lowers on
   expect(problems['floods']).toMatch(/more than|exceeded the limit/)
 })
 
-test('the leaderboard is the same whether networks run sequentially or in parallel', async () => {
+releaseTest('the leaderboard is the same whether networks run sequentially or in parallel', async () => {
   const one = await playOnce('03-gossip')
   const two = await play('03-gossip', one.entries, 2)
   expect(two.result).toEqual(one.result)

@@ -9,6 +9,7 @@ import { builtBook } from '../../../cli/present/start/build-decks.ts'
 import { chapterFiles } from '../../../apps/book/build/chapter-files.ts'
 import { strings } from '../../../apps/book/strings.ts'
 import { progressPath } from '../../../stage/protocol/messages.ts'
+import { releaseTest } from '../../support/sample.ts'
 import { serveStatic } from '../../support/static-server.ts'
 import { accessibilityViolations } from '../support/axe.ts'
 import { eventually } from '../support/demo.ts'
@@ -50,7 +51,7 @@ async function overflowingElements(page: Page): Promise<string[]> {
       .map((each) => each.closest('.chapter-section').id + ' ' + each.className)`)
 }
 
-test('the home page’s network spreads a message from the clicked peer', async () => {
+releaseTest('the home page’s network spreads a message from the clicked peer', async () => {
   const page = await visitor.open('')
   const status = page.locator('.told')
   await eventually(() => status.innerText()).toMatch(/^\d+ of 70 peers/)
@@ -80,7 +81,7 @@ test('a figure stays a still until the reader approaches it', async () => {
   expect(visitor.errors).toEqual([])
 })
 
-test('the essay labels the peer that a goal names', async () => {
+releaseTest('the essay labels the peer that a goal names', async () => {
   const page = await visitor.open('how-p2p-works/')
   await page.locator(hydrated).waitFor()
   const figure = page.locator('.chapter-figure', { hasText: 'Take all four of Bob’s connections' })
@@ -89,7 +90,7 @@ test('the essay labels the peer that a goal names', async () => {
   expect(await bob.textContent()).toContain('Bob')
 })
 
-test('the progress page fits on a 320 px phone', async () => {
+releaseTest('the progress page fits on a 320 px phone', async () => {
   const page = await visitor.open('')
   // This file belongs to the site's root, and these tests serve only the book.
   await page.route(`**/${progressPath}`, (route) => route.fulfill({ json: { isReadable: true, labs: {} } }))
@@ -117,35 +118,41 @@ test('a demo opens on its chosen frame, and playing it to the end reveals the re
   expect(visitor.errors).toEqual([])
 })
 
-test('an old section link opens the heading that replaced it, and a reload keeps the reader’s place', async () => {
-  const page = await visitor.open('05-eclipse/#18')
-  const heading = page.locator('#what-an-eclipsed-node-believes')
-  const top = async (): Promise<number> => (await heading.boundingBox())!.y
-  await page.locator(hydrated).waitFor()
-  await eventually(async () => Math.abs(await top())).toBeLessThan(40)
-  await page.evaluate('scrollBy(0, 300)')
-  await page.waitForFunction(`history.state?.place && localStorage['peerlab.read']?.includes('what-an-eclipsed')`)
-  const before = await top()
-  await page.reload()
-  await page.locator(hydrated).waitFor()
-  await eventually(async () => Math.abs((await top()) - before)).toBeLessThan(3)
-  await page.goto(site.url)
-  await page.getByRole('link', { name: strings.resume('What an eclipsed node believes') }).click()
-  await eventually(async () => Math.abs(await top())).toBeLessThan(40)
-})
+releaseTest(
+  'an old section link opens the heading that replaced it, and a reload keeps the reader’s place',
+  async () => {
+    const page = await visitor.open('05-eclipse/#18')
+    const heading = page.locator('#what-an-eclipsed-node-believes')
+    const top = async (): Promise<number> => (await heading.boundingBox())!.y
+    await page.locator(hydrated).waitFor()
+    await eventually(async () => Math.abs(await top())).toBeLessThan(40)
+    await page.evaluate('scrollBy(0, 300)')
+    await page.waitForFunction(`history.state?.place && localStorage['peerlab.read']?.includes('what-an-eclipsed')`)
+    const before = await top()
+    await page.reload()
+    await page.locator(hydrated).waitFor()
+    await eventually(async () => Math.abs((await top()) - before)).toBeLessThan(3)
+    await page.goto(site.url)
+    await page.getByRole('link', { name: strings.resume('What an eclipsed node believes') }).click()
+    await eventually(async () => Math.abs(await top())).toBeLessThan(40)
+  },
+)
 
-test('a printed chapter includes an image of every demo and reveals every answer, even if the reader never scrolled', async () => {
-  const page = await visitor.open('11-trust/')
-  await page.emulateMedia({ media: 'print' })
-  await eventually(() => page.locator('article details:not([open])').count()).toBe(0)
-  // A malformed image has a width of zero.
-  await page.pdf()
-  const widths = await page
-    .locator('.still img')
-    .evaluateAll((images) => images.map((image) => (image as unknown as { naturalWidth: number }).naturalWidth))
-  expect(widths.length).toBeGreaterThan(0)
-  expect(widths).not.toContain(0)
-  expect(await page.locator('.demo-player:visible, button:not(.term, .choice):visible').count()).toBe(0)
-  await page.emulateMedia({ media: 'screen' })
-  await eventually(() => page.locator('article details[open]').count()).toBe(0)
-})
+releaseTest(
+  'a printed chapter includes an image of every demo and reveals every answer, even if the reader never scrolled',
+  async () => {
+    const page = await visitor.open('11-trust/')
+    await page.emulateMedia({ media: 'print' })
+    await eventually(() => page.locator('article details:not([open])').count()).toBe(0)
+    // A malformed image has a width of zero.
+    await page.pdf()
+    const widths = await page
+      .locator('.still img')
+      .evaluateAll((images) => images.map((image) => (image as unknown as { naturalWidth: number }).naturalWidth))
+    expect(widths.length).toBeGreaterThan(0)
+    expect(widths).not.toContain(0)
+    expect(await page.locator('.demo-player:visible, button:not(.term, .choice):visible').count()).toBe(0)
+    await page.emulateMedia({ media: 'screen' })
+    await eventually(() => page.locator('article details[open]').count()).toBe(0)
+  },
+)

@@ -3,6 +3,7 @@ import { fromLink, Run, scenarios, toLink } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { expectOnlyDeclaredOutputs } from '../../support/declared-outputs.ts'
 import { busySpec, digestOf, knownRun } from '../../support/known-runs.ts'
+import { sample } from '../../support/sample.ts'
 import { finished } from '../../support/scenario-runs.ts'
 import { variantsOf } from '../../support/scenario-variants.ts'
 
@@ -10,7 +11,8 @@ describe.each(scenarios)('$id', (scenario) => {
   const { id } = scenario
   const variants = variantsOf(scenario).map((values, i) => ({ values, known: knownRun(id, i) }))
 
-  test.each(variants)(
+  // A push runs the first variant of every scenario.
+  test.each(sample(variants, (_, i) => i === 0))(
     'the run with $values matches its recorded digest, and its nodes recover from crashes',
     ({ values, known }) => {
       const spec = busySpec(id, values)

@@ -14,6 +14,7 @@ import { builtPractice } from '../../../cli/present/start/build-decks.ts'
 import { unpack } from '../../../apps/practice/lab-archive.ts'
 import { strings } from '../../../apps/practice/strings.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
+import { releaseTest } from '../../support/sample.ts'
 import { serveStatic } from '../../support/static-server.ts'
 import { accessibilityViolations } from '../support/axe.ts'
 import { eventually } from '../support/demo.ts'
@@ -181,7 +182,7 @@ test('the downloaded file is a valid submission, and resetting to the starter co
   await eventually(() => editor.innerText()).not.toMatch(/\/\/ todo/i)
 })
 
-test('code that was replaced can be restored after a reload', async () => {
+releaseTest('code that was replaced can be restored after a reload', async () => {
   await fromHistory(strings.files.starter)
   await check('// second try')
   await fromHistory(strings.files.starter)
@@ -190,7 +191,7 @@ test('code that was replaced can be restored after a reload', async () => {
   await eventually(() => editor.innerText()).toContain('// second try')
 })
 
-test("the last picture's numbers stay legible while the code doesn't run", async () => {
+releaseTest("the last picture's numbers stay legible while the code doesn't run", async () => {
   await fromHistory(strings.files.starter)
   await page.locator('.picture-pane:not(.is-dimmed) .numbers').waitFor()
   await fromHistory(strings.versions.restore)
@@ -198,39 +199,45 @@ test("the last picture's numbers stay legible while the code doesn't run", async
   expect(await accessibilityViolations(page)).toEqual([])
 })
 
-test('a lab page fits on a phone screen and at 200% zoom with the editor in a tab, and printing includes the full instructions', async () => {
-  for (const size of smallScreens) {
-    await page.setViewportSize(size)
-    for (const tab of [strings.tabs.task, strings.tabs.picture, strings.tabs.code]) {
-      await page.getByRole('tab', { name: tab }).click()
-      expect(await layoutProblems(page), tab).toEqual([])
+releaseTest(
+  'a lab page fits on a phone screen and at 200% zoom with the editor in a tab, and printing includes the full instructions',
+  async () => {
+    for (const size of smallScreens) {
+      await page.setViewportSize(size)
+      for (const tab of [strings.tabs.task, strings.tabs.picture, strings.tabs.code]) {
+        await page.getByRole('tab', { name: tab }).click()
+        expect(await layoutProblems(page), tab).toEqual([])
+      }
+      expect(await editor.isVisible()).toBe(true)
     }
-    expect(await editor.isVisible()).toBe(true)
-  }
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await editor.waitFor()
-  expect(countPdfPages(await page.pdf())).toBeGreaterThan(1)
-})
+    await page.setViewportSize({ width: 1280, height: 720 })
+    await editor.waitFor()
+    expect(countPdfPages(await page.pdf())).toBeGreaterThan(1)
+  },
+)
 
-test('the page and its language service work without a server, such as when opened from a USB drive', async () => {
-  expect(readdirSync(folder).sort()).toEqual([
-    'index.html',
-    'index.html.gz',
-    'language-service.js',
-    'language-service.js.gz',
-  ])
-  const file = join(folder, 'index.html')
-  expect(statSync(file).size).toBeLessThan(7.4e6)
-  for (const text of [projectRoot, 'sourceMappingURL=', '__VITE_PRELOAD__'])
-    expect(readFileSync(file, 'utf8')).not.toContain(text)
-  const filePage = await page.context().browser()!.newPage()
-  // This lab signs messages, which must work without the crypto library asking for system randomness.
-  await filePage.goto(`${pathToFileURL(file).href}#11-records/checks`)
-  await filePage.getByRole('button', { name: strings.check, exact: true }).click()
-  await filePage.locator('.failure-pane .drawing').first().waitFor()
-  await filePage.getByText(strings.editor.noTypeErrors).waitFor()
-  await filePage.close()
-})
+releaseTest(
+  'the page and its language service work without a server, such as when opened from a USB drive',
+  async () => {
+    expect(readdirSync(folder).sort()).toEqual([
+      'index.html',
+      'index.html.gz',
+      'language-service.js',
+      'language-service.js.gz',
+    ])
+    const file = join(folder, 'index.html')
+    expect(statSync(file).size).toBeLessThan(7.4e6)
+    for (const text of [projectRoot, 'sourceMappingURL=', '__VITE_PRELOAD__'])
+      expect(readFileSync(file, 'utf8')).not.toContain(text)
+    const filePage = await page.context().browser()!.newPage()
+    // This lab signs messages, which must work without the crypto library asking for system randomness.
+    await filePage.goto(`${pathToFileURL(file).href}#11-records/checks`)
+    await filePage.getByRole('button', { name: strings.check, exact: true }).click()
+    await filePage.locator('.failure-pane .drawing').first().waitFor()
+    await filePage.getByText(strings.editor.noTypeErrors).waitFor()
+    await filePage.close()
+  },
+)
 
 test('no page logged an error or made an external request', () => {
   expect(visitor.errors).toEqual([])

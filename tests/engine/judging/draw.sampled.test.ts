@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { isChallengeId } from '../../../course/labs/challenges.ts'
 import { contracts } from '../../support/contracts.ts'
+import { sample } from '../../support/sample.ts'
 import { solutionOf } from '../../support/solutions.ts'
 
 /** Set PEERLAB_KEYS to test more keys. */
@@ -15,7 +16,9 @@ const withoutProtocol = readManifests().flatMap(({ id, choosesRuns }) => (choose
 
 const keyOf = (i: number): Uint8Array => new TextEncoder().encode(`key ${i} of the tests`)
 
-describe.each(contracts.map((contract) => [contract.lab, contract] as const))('%s', (lab, contract) => {
+const labs = sample(contracts, ({ lab }) => ['00-hello', '03-gossip', '16a-late-blocks'].includes(lab))
+
+describe.each(labs.map((contract) => [contract.lab, contract] as const))('%s', (lab, contract) => {
   async function expectPass(exports: Record<string, unknown>, key: number): Promise<void> {
     for (const task of contract.tasks(hiddenDraw(keyOf(key), lab))) {
       const verdict = await judgeTask(task, async () => new LocalSubject(exports))

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
 import { resolvePresentation } from '../../../cli/present/plan/presentation.ts'
+import { releaseTest } from '../../support/sample.ts'
 import { eventually } from '../support/demo.ts'
 import { open, publishedSite } from './published-site.ts'
 
@@ -36,19 +37,22 @@ test('the start page opens the lecture in one click, and offers to continue it o
   expect(consoleErrors).toEqual([])
 })
 
-test('the start page opens the lecture with captions beside the slide, until a presenter view opens', async () => {
-  const { root, page, consoleErrors } = await visit()
-  await open(page, root)
-  await page.getByRole('link', { name: 'Watch the lecture' }).click()
-  const captions = page.getByRole('complementary', { name: 'Captions' })
-  await captions.locator('p[data-state=current]').first().waitFor()
-  await page.waitForFunction(
-    `document.querySelector('#slide-content').getBoundingClientRect().right <= document.querySelector('.captions').offsetLeft + 1`,
-  )
-  await page.evaluate(`void open('${root}slides.html#/presenter/1?plan=lecture')`)
-  await captions.waitFor({ state: 'detached' })
-  expect(consoleErrors).toEqual([])
-})
+releaseTest(
+  'the start page opens the lecture with captions beside the slide, until a presenter view opens',
+  async () => {
+    const { root, page, consoleErrors } = await visit()
+    await open(page, root)
+    await page.getByRole('link', { name: 'Watch the lecture' }).click()
+    const captions = page.getByRole('complementary', { name: 'Captions' })
+    await captions.locator('p[data-state=current]').first().waitFor()
+    await page.waitForFunction(
+      `document.querySelector('#slide-content').getBoundingClientRect().right <= document.querySelector('.captions').offsetLeft + 1`,
+    )
+    await page.evaluate(`void open('${root}slides.html#/presenter/1?plan=lecture')`)
+    await captions.waitFor({ state: 'detached' })
+    expect(consoleErrors).toEqual([])
+  },
+)
 
 test("the manual's search box finds a section of the manual and scrolls to it", async () => {
   const { root, page, consoleErrors } = await visit()
@@ -61,7 +65,7 @@ test("the manual's search box finds a section of the manual and scrolls to it", 
   expect(consoleErrors).toEqual([])
 })
 
-test.each(['404.html', 'index.html'] as const)(
+releaseTest.each(['404.html', 'index.html'] as const)(
   'on a web host that serves %s for unknown paths, a malformed URL redirects to the intended page and a 404 links to the course',
   async (fallback) => {
     const { root, page } = await visit({ fallback })
@@ -71,7 +75,7 @@ test.each(['404.html', 'index.html'] as const)(
   },
 )
 
-test.each([undefined, 'index.html'] as const)(
+releaseTest.each([undefined, 'index.html'] as const)(
   'a demo offers a reload after a new build replaces its scripts, and works after the reload (fallback page: %s)',
   async (fallback) => {
     let isOutdated = true
@@ -93,12 +97,12 @@ test.each([undefined, 'index.html'] as const)(
   },
 )
 
-test('a page asks for a reload when a lazy-loaded script is missing', async () => {
+releaseTest('a page asks for a reload when a lazy-loaded script is missing', async () => {
   const { root, page } = await visit({ isGone: (path) => path.includes('/assets/Glossary-') })
   expect(await open(page, `${root}glossary/`, '[role=alert]')).toEqual([expect.stringContaining('Reload the page')])
 })
 
-test('pages opened from file:// explain how to serve the site, but the practice site works', async () => {
+releaseTest('pages opened from file:// explain how to serve the site, but the practice site works', async () => {
   const { page } = await visit()
   const openFile = (path: string, expected: string): Promise<string[]> =>
     open(page, pathToFileURL(join(siteDir, path)).href, expected)

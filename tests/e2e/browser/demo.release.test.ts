@@ -1,4 +1,4 @@
-/** Tests mouse interaction with a demo in the gossip deck. See keys.slow.test.ts for keyboard input. */
+/** Tests mouse interaction with a demo in the gossip deck. See keys.release.test.ts for keyboard input. */
 import { findScenario, readLink, Run, toLink } from '@peerlab/engine'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
@@ -74,7 +74,7 @@ function fingerprintOf(link: string): string {
   return run.session.simulation.fingerprint
 }
 
-// A demo behaves the same in both color schemes. every-slide.release.test.ts checks how it looks in the dark one.
+// A demo behaves the same in both color schemes. walk.sampled.test.ts checks how it looks in the dark one.
 describe('a demo', () => {
   test('a demo shows the same state at a given time regardless of the seek order', async () => {
     const { demo } = await openDemo()

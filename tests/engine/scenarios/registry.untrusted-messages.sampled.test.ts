@@ -15,7 +15,8 @@ import {
   type RunObservation,
   type Sent,
 } from '../../support/malformed-messages.ts'
-import { variantsOf } from '../../support/scenario-variants.ts'
+import { sample } from '../../support/sample.ts'
+import { isRepresentative, variantsOf } from '../../support/scenario-variants.ts'
 
 /** Fields that accept any value or may be omitted, such as payloads, signed numbers, and optional fields. */
 const unconstrainedFields: { readonly [scenario: string]: readonly string[] } = {
@@ -100,7 +101,9 @@ function samplesIn(
   })
 }
 
-test.each(scenarios)('nodes in $id ignore corrupted messages and messages from the wrong sender', (scenario) => {
+const sampled = sample(scenarios, isRepresentative)
+
+test.each(sampled)('nodes in $id ignore corrupted messages and messages from the wrong sender', (scenario) => {
   const { id } = scenario
   for (const { spec, until, packets, nodes } of samplesIn(scenario)) {
     const withWrongFields = (packet: Sent): Sent[] => {

@@ -4,6 +4,8 @@ import { expect, test } from 'vitest'
 import { watchedNodes, overviewNode } from '../../recording/inspections.ts'
 import { Recorder } from '../../recording/recorder.ts'
 import { Recording } from '../../recording/recording.ts'
+import { sample } from '../support/sample.ts'
+import { isRepresentative } from '../support/scenario-variants.ts'
 
 /** Up to this many steps, the recorder samples every step. */
 const maxSteps = 599
@@ -64,7 +66,7 @@ function snapshotRecording(recording: Recording, scenario: Scenario, time: numbe
   }
 }
 
-test.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
+test.each(sample(scenarios, isRepresentative).map((scenario) => [scenario.id, scenario] as const))(
   'the recording of %s matches the live run before and after every action',
   (id, scenario) => {
     const spec: RunSpec = { scenario: id, seed: 1, parameters: parameters[id] ?? {} }

@@ -11,6 +11,7 @@ import type { LabReport } from '../../cli/grading/report.ts'
 import { Output } from '../../cli/shared/output.ts'
 import { createTempDir } from '../cli/support/fakes.ts'
 import { peerlab } from '../cli/support/peerlab.ts'
+import { sample } from '../support/sample.ts'
 import { copyRelease, newFiles, releases } from './releases.ts'
 
 const reports = new Map<string, Promise<LabReport>>()
@@ -26,7 +27,10 @@ class CachingGrader extends SandboxedGrader {
   }
 }
 
-it.each(releases)('a class from %s resumes, and every student keeps their score', async (release) => {
+/** The oldest class goes through every migration. */
+const classes = sample(releases, (release) => release === releases[0])
+
+it.each(classes)('a class from %s resumes, and every student keeps their score', async (release) => {
   const dir = createTempDir()
   copyRelease(release, dir)
   const readGradebook = (): Record<string, string>[] =>
@@ -48,7 +52,9 @@ it.each(releases)('a class from %s resumes, and every student keeps their score'
   expect(readGradebook()).toMatchObject(before.map(({ id, score }) => ({ id, score })))
 })
 
-it.each(releases.filter((release) => newFiles(release).has('term/class.yaml')))(
+const terms = releases.filter((release) => newFiles(release).has('term/class.yaml'))
+
+it.each(sample(terms, (release) => release === terms.at(-1)))(
   'a term from %s resumes, with the same grades and exam sheets',
   async (release) => {
     const dir = createTempDir()

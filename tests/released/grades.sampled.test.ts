@@ -4,6 +4,7 @@ import { contractOf } from '../../cli/grading/lab/contract-of.ts'
 import { findManifest } from '../../cli/grading/lab/manifest.ts'
 import { atRevision } from '../../cli/grading/lab/revisions.ts'
 import { withLoadedCode } from '../../cli/labs/course/grade-derived.ts'
+import { sample } from '../support/sample.ts'
 import { corrections, listDistinctWork } from './released-work.ts'
 import { readSources } from './releases.ts'
 
@@ -20,14 +21,17 @@ async function findFailures(manifest, sources, stage?: 'short') {
   })
 }
 
-it.each(listDistinctWork())('$name keeps its grade', async ({ name, manifest, sources }) => {
+/** On a push, one lab stands for the others. This one has work at two revisions, and a correction. */
+const work = sample(listDistinctWork(), ({ manifest }) => manifest.id === '05-eclipse')
+
+it.each(work)('$name keeps its grade', async ({ name, manifest, sources }) => {
   const failures = await findFailures(manifest, sources)
   const failedIds = failures.map(({ id }) => id)
   expect(failedIds, failures[0]?.message).toEqual(corrections[name] ?? [])
 })
 
 /** The later revisions of these labs ask nothing of the core tasks that a released solution doesn't do. */
-const stricterWork = listDistinctWork().filter(({ manifest: { id, revision } }) => {
+const stricterWork = work.filter(({ manifest: { id, revision } }) => {
   const latest = findManifest(id)
   return /^(0[1-9]|1[0-4])/.test(id) && id !== '06c-wire' && revision !== latest.revision
 })

@@ -3,6 +3,7 @@ import { engineVersion, readLink, scenarios } from '@peerlab/engine'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
 import { strings } from '../../../ui/player/strings.ts'
+import { releaseTest, sample } from '../../support/sample.ts'
 import { accessibilityViolations } from '../support/axe.ts'
 import { eventually, frames, DemoPage } from '../support/demo.ts'
 import { countPdfPages } from '../support/pdf.ts'
@@ -30,7 +31,7 @@ async function goTo(address: string): Promise<Page> {
   return shared
 }
 
-describe.each(schemes)('in %s mode', (scheme: Scheme) => {
+describe.each(sample(schemes, (scheme) => scheme === 'light'))('in %s mode', (scheme: Scheme) => {
   test('the playground, its drawer, and a node’s explanation pass the accessibility checks', async () => {
     await shared.emulateMedia({ colorScheme: scheme })
     const page = await goTo('#/playground/gossip?seed=7')
@@ -52,11 +53,10 @@ describe.each(schemes)('in %s mode', (scheme: Scheme) => {
 
 test('the playground runs scenarios that no slide uses, opens a pasted link, and rejects an invalid one', async () => {
   const page = await goTo('#/playground/gossip')
-  // every-slide.release.test.ts covers the other scenarios.
+  // walk.sampled.test.ts covers the other scenarios.
   const slides = (await slidesOf('course.md')).join()
   const unusedScenarios = scenarios.filter(({ id }) => !slides.includes(`scenario="${id}"`))
-  expect(unusedScenarios.length).toBeGreaterThan(0)
-  for (const { id } of unusedScenarios) {
+  for (const { id } of sample(unusedScenarios, (_, i) => i === 0)) {
     await page.getByRole('link', { name: strings.allSimulations }).click()
     await page.locator(`.simulation-list a[href$="/${id}"]`).click()
     const demo = await DemoPage.on(page)
@@ -75,7 +75,7 @@ test('the playground runs scenarios that no slide uses, opens a pasted link, and
   await eventually(() => page.locator('.playground h1').innerText()).toBe('Search')
 })
 
-test('a link with actions loads only once, even if the router re-encodes it', async () => {
+releaseTest('a link with actions loads only once, even if the router re-encodes it', async () => {
   const page = await visitor.open('#/playground/gossip?seed=7;size=12;do=publish@2000~%7B%22node%22:11%7D')
   const demo = await DemoPage.on(page)
   await demo.box.evaluate((box) => box.setAttribute('data-first', ''))
@@ -110,7 +110,7 @@ test('a link opens at its saved time and warns if the run differs from the origi
   await eventually(() => demo.box.innerText()).toContain(strings.differsVersion('0.0.0', engineVersion))
 })
 
-test('a million-node run shows progress immediately and can be canceled', async () => {
+releaseTest('a million-node run shows progress immediately and can be canceled', async () => {
   const page = await goTo('#/playground/gossip?seed=7;size=40')
   const demo = await DemoPage.on(page)
   const link = await demo.link()
@@ -123,76 +123,85 @@ test('a million-node run shows progress immediately and can be canceled', async 
   expect(await demo.clock()).toBe('0.080 s')
 })
 
-test('a hidden slide requests no animation frames, releases its worker to the next demo, and resumes when shown', async () => {
-  const slide = await slideWith('course.md', fanoutDemo)
-  const page = await visitor.open(`#/${slide}?clicks=1`)
-  const demo = await DemoPage.on(page)
-  await demo.showControls()
-  await demo.button(/^Speed/).click() // Switch to a faster speed.
-  await page.evaluate(`{
+releaseTest(
+  'a hidden slide requests no animation frames, releases its worker to the next demo, and resumes when shown',
+  async () => {
+    const slide = await slideWith('course.md', fanoutDemo)
+    const page = await visitor.open(`#/${slide}?clicks=1`)
+    const demo = await DemoPage.on(page)
+    await demo.showControls()
+    await demo.button(/^Speed/).click() // Switch to a faster speed.
+    await page.evaluate(`{
     const ask = window.requestAnimationFrame.bind(window)
     window.nextFrame = ask
     window.framesAsked = 0
     window.requestAnimationFrame = (callback) => { window.framesAsked++; return ask(callback) }
   }`)
-  const countFrameRequests = (): Promise<number> =>
-    page.evaluate(`(async () => {
+    const countFrameRequests = (): Promise<number> =>
+      page.evaluate(`(async () => {
       const before = framesAsked
       for (let i = 0; i < 10; i++) await new Promise((resolve) => nextFrame(resolve))
       return framesAsked - before
     })()`)
-  await demo.playButton.click()
-  expect(await countFrameRequests()).toBeGreaterThan(0)
-  expect(page.workers()).toHaveLength(1)
-  const time = await demo.time()
-  await page.keyboard.press('Shift+ArrowRight')
-  await page
-    .locator(`.slidev-page-${slide + 1}`)
-    .locator('visible=true')
-    .waitFor()
-  expect(page.workers()).toHaveLength(1)
-  // The slide transition requests some frames, and then the requests stop.
-  await eventually(countFrameRequests).toBe(0)
-  await page.keyboard.press('Shift+ArrowLeft')
-  await demo.box.waitFor()
-  // The interrupted beat resumes, and stops at its end.
-  await eventually(() => demo.isPlaying()).toBe(false)
-  expect(await demo.time()).toBeGreaterThanOrEqual(time)
-  await demo.playButton.click()
-  expect(await countFrameRequests()).toBeGreaterThan(0)
-})
+    await demo.playButton.click()
+    expect(await countFrameRequests()).toBeGreaterThan(0)
+    expect(page.workers()).toHaveLength(1)
+    const time = await demo.time()
+    await page.keyboard.press('Shift+ArrowRight')
+    await page
+      .locator(`.slidev-page-${slide + 1}`)
+      .locator('visible=true')
+      .waitFor()
+    expect(page.workers()).toHaveLength(1)
+    // The slide transition requests some frames, and then the requests stop.
+    await eventually(countFrameRequests).toBe(0)
+    await page.keyboard.press('Shift+ArrowLeft')
+    await demo.box.waitFor()
+    // The interrupted beat resumes, and stops at its end.
+    await eventually(() => demo.isPlaying()).toBe(false)
+    expect(await demo.time()).toBeGreaterThanOrEqual(time)
+    await demo.playButton.click()
+    expect(await countFrameRequests()).toBeGreaterThan(0)
+  },
+)
 
-test('the playground and glossary fit on a phone screen and at 200% zoom, and the network view stays large', async () => {
-  const page = await goTo('#/playground/gossip?seed=7')
-  const demo = await DemoPage.on(page)
-  for (const size of smallScreens) {
-    await page.setViewportSize(size)
+releaseTest(
+  'the playground and glossary fit on a phone screen and at 200% zoom, and the network view stays large',
+  async () => {
+    const page = await goTo('#/playground/gossip?seed=7')
+    const demo = await DemoPage.on(page)
+    for (const size of smallScreens) {
+      await page.setViewportSize(size)
+      expect(await layoutProblems(page)).toEqual([])
+      const { width, height } = await networkShare(page)
+      expect(width).toBeGreaterThan(0.9)
+      expect(height).toBeGreaterThan(0.45)
+      await demo.openDrawer('controls')
+      expect(await layoutProblems(page)).toEqual([])
+      await demo.drawer.getByRole('button', { name: strings.close }).click()
+    }
+    await page.goto(`${inject('siteUrl')}#/glossary`)
+    await page.locator('.glossary').waitFor()
     expect(await layoutProblems(page)).toEqual([])
-    const { width, height } = await networkShare(page)
-    expect(width).toBeGreaterThan(0.9)
-    expect(height).toBeGreaterThan(0.45)
-    await demo.openDrawer('controls')
-    expect(await layoutProblems(page)).toEqual([])
-    await demo.drawer.getByRole('button', { name: strings.close }).click()
-  }
-  await page.goto(`${inject('siteUrl')}#/glossary`)
-  await page.locator('.glossary').waitFor()
-  expect(await layoutProblems(page)).toEqual([])
-  await page.locator('.glossary > :last-child').hover() // Scrolls to the last entry.
-  expect(await page.evaluate('scrollY')).toBeGreaterThan(1000)
-})
+    await page.locator('.glossary > :last-child').hover() // Scrolls to the last entry.
+    expect(await page.evaluate('scrollY')).toBeGreaterThan(1000)
+  },
+)
 
-test('printing puts the current slide on one page, and prints the full glossary in the light theme', async () => {
-  const page = await visitor.open('#/1', 'dark')
-  const slide = await page.pdf({ preferCSSPageSize: true })
-  expect(countPdfPages(slide)).toBe(1)
-  await page.goto(`${inject('siteUrl')}#/glossary`)
-  await page.locator('.glossary').waitFor()
-  expect(countPdfPages(await page.pdf())).toBeGreaterThan(5)
-  await page.emulateMedia({ media: 'print' })
-  expect(await page.evaluate('getComputedStyle(document.documentElement).colorScheme')).toBe('light')
-  expect(await page.evaluate(`getComputedStyle(document.querySelector('.glossary')).color`)).toBe('rgb(20, 24, 31)')
-})
+releaseTest(
+  'printing puts the current slide on one page, and prints the full glossary in the light theme',
+  async () => {
+    const page = await visitor.open('#/1', 'dark')
+    const slide = await page.pdf({ preferCSSPageSize: true })
+    expect(countPdfPages(slide)).toBe(1)
+    await page.goto(`${inject('siteUrl')}#/glossary`)
+    await page.locator('.glossary').waitFor()
+    expect(countPdfPages(await page.pdf())).toBeGreaterThan(5)
+    await page.emulateMedia({ media: 'print' })
+    expect(await page.evaluate('getComputedStyle(document.documentElement).colorScheme')).toBe('light')
+    expect(await page.evaluate(`getComputedStyle(document.querySelector('.glossary')).color`)).toBe('rgb(20, 24, 31)')
+  },
+)
 
 test('no page logged an error or made an external request', () => {
   expect(visitor.errors).toEqual([])

@@ -15,6 +15,7 @@ import { listDemoRuns } from '../../../recording/demo-runs.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { findDeadLinks } from './dead-links.ts'
 import { startNode } from '../../cli/support/node-process.ts'
+import { sample } from '../../support/sample.ts'
 import {
   env,
   isPackable,
@@ -32,23 +33,27 @@ const it = test.runIf(isPackable)
 
 const { emptyFolder } = scratchSpace()
 
+/** Each package, with the script that packs it if `npm pack` doesn't. */
+const packages = [
+  { name: 'peerlab' },
+  { name: 'peerlab-engine', script: 'pack-engine.ts' },
+  { name: 'slidev-addon-peerlab', script: 'pack-slidev.ts' },
+  { name: 'slidev-theme-peerlab', script: 'pack-slidev.ts' },
+]
+
+const tarballs = emptyFolder('packed')
+const tarballOf = (name: string): string => join(tarballs, `${name}-${project.version}.tgz`)
 let packed: string
-/** The directory with the tarballs of the engine and the Slidev addon and theme. */
-let otherPackages: string
 
 beforeAll(() => {
-  packed = packPeerlab(emptyFolder('packed'))
-  otherPackages = emptyFolder('other packages')
-  for (const script of ['pack-engine.ts', 'pack-slidev.ts']) packWith(script, otherPackages)
+  packed = packPeerlab(tarballs)
 }, 1_800_000)
 
-const tarballOf = (name: string): string =>
-  name === 'peerlab' ? packed : join(otherPackages, `${name}-${project.version}.tgz`)
-
-describe.each(['peerlab', 'peerlab-engine', 'slidev-addon-peerlab', 'slidev-theme-peerlab'])('%s', (name) => {
+describe.each(sample(packages, ({ name }) => name === 'peerlab'))('$name', ({ name, script }) => {
   let dir: string
 
   beforeAll(() => {
+    if (!existsSync(tarballOf(name))) packWith(script, tarballs)
     const cwd = emptyFolder(`${name} unpacked`)
     execFileSync('tar', ['-xzf', '-'], { cwd, input: readFileSync(tarballOf(name)) })
     dir = join(cwd, 'package')

@@ -2,7 +2,8 @@
 import { Run, scenarios, type Parameter, type RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { expectOnlyDeclaredOutputs } from '../../support/declared-outputs.ts'
-import { settings } from '../../support/scenario-variants.ts'
+import { sample } from '../../support/sample.ts'
+import { isRepresentative, settings } from '../../support/scenario-variants.ts'
 
 /**
  * Returns a parameter's boundary values, or all of its options. Counts and sizes in KiB are allocated before a run
@@ -37,7 +38,7 @@ function startRun(scenario: string, parameters: NonNullable<RunSpec['parameters'
   }
 }
 
-describe.each(scenarios)('$id', (scenario) => {
+describe.each(sample(scenarios, isRepresentative))('$id', (scenario) => {
   const { id, parameters, presentation } = scenario
 
   test.each(Object.entries(parameters))(

@@ -6,6 +6,7 @@ import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { solutionText } from '../../../../cli/labs/starter/solution-text.ts'
 import { contract } from '../../../../labs/17-full-node/contract/index.ts'
 import { FullNode as Alternative } from '../../../../solutions/17-full-node/alternative.ts'
+import { releaseTest, sample } from '../../../support/sample.ts'
 
 const manifest = findManifest('17-full-node')
 
@@ -19,7 +20,9 @@ function gradeLevel(level: string, stage: string, Base = FullNode) {
   return judgeTask(task, async () => new LocalSubject({ FullNode: Node }))
 }
 
-test.each(fullNodeLevels.slice(1).map((stage, i) => [stage, fullNodeLevels[i]]))(
+const stages = fullNodeLevels.slice(1).map((stage, i) => [stage, fullNodeLevels[i]])
+
+test.each(sample(stages, (_, i) => i === 0))(
   '%s fails a node that ends at %s, and needs no later stage',
   async (stage, previous) => {
     expect((await gradeLevel(previous, stage)).status).toBe('failed')
@@ -68,7 +71,7 @@ test('another lab can’t import the built-in parts', async () => {
   )
 })
 
-test('a second design, which floods and never bans, passes every stage', async () => {
+releaseTest('a second design, which floods and never bans, passes every stage', async () => {
   const verdicts = await gradeInProcess(manifest, [['full-node.ts', solutionText(manifest.id, 'alternative.ts')]])
   expect(verdicts.map(({ finding }) => finding?.happened)).toEqual(manifest.tasks.map(() => undefined))
 })

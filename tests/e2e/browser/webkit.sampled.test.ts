@@ -9,6 +9,7 @@ import { builtDemos, builtPractice } from '../../../cli/present/start/build-deck
 import { createContext } from '../../../cli/shared/context.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
+import { releaseTest } from '../../support/sample.ts'
 import { serveStatic } from '../../support/static-server.ts'
 import { eventually } from '../support/demo.ts'
 import { serveDeck } from '../support/shared-stage.ts'
@@ -63,12 +64,12 @@ describe.skipIf(!hasWebKit)('in WebKit', () => {
     await eventually(() => webkit.evaluate(events)).toBe(String(run.session.simulation.events))
   })
 
-  test('a correct lab passes every task', async () => {
+  releaseTest('a correct lab passes every task', async () => {
     await checkLab(solution)
     await eventually(pageText).toContain(practice.checks.passes(lab.tasks.length - 1))
   })
 
-  test('infinite recursion in a tail call is reported with its line', async () => {
+  releaseTest('infinite recursion in a tail call is reported with its line', async () => {
     const handler = /^ +onMessage\(.*\{$/m
     const line = solution.split('\n').findIndex((text) => handler.test(text)) + 1
     await checkLab(solution.replace(handler, '$& return this.onMessage(from, message);'))

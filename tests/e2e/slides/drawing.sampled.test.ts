@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, inject, test } from 'vitest'
 import { strings } from '../../../ui/drawing/strings.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
+import { releaseTest } from '../../support/sample.ts'
 import { accessibilityViolations } from '../support/axe.ts'
 import { DemoPage, eventually } from '../support/demo.ts'
 import { fanoutDemo, slideWith } from '../support/slides.ts'
@@ -59,7 +60,7 @@ test('a user solves two puzzles with the keyboard and the mouse, and copies a li
   await heard(page).toContain('With d down, the rumor reaches 6 of 13 nodes')
 })
 
-test('blames the starter code for sending nothing, unless the publisher is down', async () => {
+releaseTest('blames the starter code for sending nothing, unless the publisher is down', async () => {
   const page = await visitor.open('#/playground')
   await page.getByLabel(strings.protocol.label).selectOption('lab')
   await heard(page).toContain('Your code sent no messages.')
@@ -81,26 +82,29 @@ test("stops a broadcast storm in the lab code that's saved in the browser", asyn
   await eventually(() => page.getByRole('alert').innerText()).toContain('still busy after 50,000 events')
 })
 
-test('the audience follows a drawing in the presenter view, and Next returns both windows to the same beat', async () => {
-  const slide = await slideWith('course.md', fanoutDemo)
-  const audience = await visitor.open(`#/${slide}`)
-  const demo = await DemoPage.on(audience)
-  const presenter = await audience.context().newPage()
-  await presenter.goto(`${inject('siteUrl')}#/presenter/${slide}`)
-  const presented = await DemoPage.on(presenter)
-  const beats = () => eventually(() => Promise.all([presented.beat(), demo.beat()]))
-  await presenter.keyboard.press('PageDown')
-  await beats().toEqual([1, 1])
+releaseTest(
+  'the audience follows a drawing in the presenter view, and Next returns both windows to the same beat',
+  async () => {
+    const slide = await slideWith('course.md', fanoutDemo)
+    const audience = await visitor.open(`#/${slide}`)
+    const demo = await DemoPage.on(audience)
+    const presenter = await audience.context().newPage()
+    await presenter.goto(`${inject('siteUrl')}#/presenter/${slide}`)
+    const presented = await DemoPage.on(presenter)
+    const beats = () => eventually(() => Promise.all([presented.beat(), demo.beat()]))
+    await presenter.keyboard.press('PageDown')
+    await beats().toEqual([1, 1])
 
-  await presenter.keyboard.press('n')
-  await node(presenter, 'd').press('Enter')
-  await eventually(() => audience.locator('.room-drawing h2').innerText()).toContain('6 of 13 nodes')
-  // This key would reset the demo if it reached the slide.
-  await presenter.keyboard.press('0')
-  await presenter.keyboard.press('PageDown')
-  await audience.locator('.room-drawing').waitFor({ state: 'detached' })
-  await presenter.locator('.drawing-editor').waitFor({ state: 'detached' })
-  await beats().toEqual([1, 1])
-  await presenter.keyboard.press('PageDown')
-  await beats().toEqual([2, 2])
-})
+    await presenter.keyboard.press('n')
+    await node(presenter, 'd').press('Enter')
+    await eventually(() => audience.locator('.room-drawing h2').innerText()).toContain('6 of 13 nodes')
+    // This key would reset the demo if it reached the slide.
+    await presenter.keyboard.press('0')
+    await presenter.keyboard.press('PageDown')
+    await audience.locator('.room-drawing').waitFor({ state: 'detached' })
+    await presenter.locator('.drawing-editor').waitFor({ state: 'detached' })
+    await beats().toEqual([1, 1])
+    await presenter.keyboard.press('PageDown')
+    await beats().toEqual([2, 2])
+  },
+)

@@ -1,0 +1,18 @@
+/**
+ * The parts of test:release, each with the start of its files' paths in tests/. A file belongs to the first part that
+ * matches, and the last part matches everything. Split a part when it takes ten minutes on two cores.
+ */
+export const releaseParts: Readonly<Record<string, readonly string[]>> = {
+  'labs-1': ['e2e/course/labs-[12]'],
+  'labs-2': ['e2e/course/**/'],
+  'labs-judging': ['engine/judging/**/', 'labs/**/'],
+  'labs-released': ['released/**/'],
+  published: ['published/'],
+  engine: ['engine/**/', 'recording/**/'],
+  slides: ['e2e/slides/walk', 'slides/**/', 'book/**/'],
+  site: ['e2e/browser/{crawl,published-site}'],
+  browser: ['e2e/{browser,slides}/**/'],
+  package: ['e2e/{package,platforms}/**/', 'repository/**/'],
+  vitest: ['cli/vitest/**/'],
+  rest: ['**/'],
+}
