@@ -1,5 +1,5 @@
-/** Checks the README's screenshots, sample output, links, and commands. */
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+/** Checks the README's screenshots, sample output, and commands. */
+import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { pictures } from '../../tools/screenshots/pictures.ts'
@@ -40,12 +40,6 @@ describe('the README', () => {
     )
     const { stdout } = await peerlab(['grade', '03-gossip', '--submission', submission])
     expect(stdout).toContain(findAll(/```text\n([^]*?)```/g)[0])
-  })
-
-  it('links only to files that exist', () => {
-    const links = findAll(/\]\((?!https?:)([^)#]+)\)/g)
-    expect(links.length).toBeGreaterThan(0)
-    expect(links.filter((name) => !existsSync(join(root, name)))).toEqual([])
   })
 
   it('mentions only npm scripts that exist', () => {

@@ -15,7 +15,7 @@ import { listDemoRuns } from '../../../recording/demo-runs.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { findDeadLinks } from './dead-links.ts'
 import { startNode } from '../../cli/support/node-process.ts'
-import { sample } from '../../support/sample.ts'
+import { releaseTest, sample } from '../../support/sample.ts'
 import {
   env,
   isPackable,
@@ -119,11 +119,11 @@ describe('Peerlab installed from its tarball', () => {
     expect(peerlab(folder, 'run', 'gossip', '--seed', '1', '--lab', '03-gossip')).toContain('Fingerprint')
   })
 
-  it('type-checks the workspace', () => {
+  releaseTest('type-checks the workspace', () => {
     run(folder, process.execPath, typescript, '--skipDefaultLibCheck')
   })
 
-  it("serves the decks, the student's lab code, and the practice site", async () => {
+  releaseTest("serves the decks, the student's lab code, and the practice site", async () => {
     const port = await unusedPort()
     const server = spawn(process.execPath, [launcherIn(folder), 'start', '--no-open', '--port', String(port)], {
       cwd: folder,

@@ -33,6 +33,16 @@ describe('timers', () => {
     ).toEqual(['0 timer zero', '0 timer also zero', '10 message 0→0 self'])
   })
 
+  test('a handler can cancel or replace a timer that is due at the same time', () => {
+    const onCommand = (host: Host): void => ['first', 'canceled', 'replaced'].forEach((name) => host.setTimer(name, 3))
+    const onTimer = (host: Host, name: string): void => {
+      if (name !== 'first') return
+      host.cancelTimer('canceled')
+      host.setTimer('replaced', 20)
+    }
+    expect(runSingleNode({ onCommand, onTimer })).toEqual(['3 timer first', '23 timer replaced'])
+  })
+
   test('delays are rounded to the nearest microsecond', () => {
     expect(runSingleNode(once((host) => host.setTimer('tick', 1 / 3)))).toEqual(['0.333 timer tick'])
   })

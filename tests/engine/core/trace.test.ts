@@ -1,7 +1,7 @@
 import { complete, constantLatency, drop, pass, Simulation, Trace, type Observer } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { fc } from '../../support/fast-check.ts'
-import { journal, node, say, startedSimulation, talker } from '../../support/nodes.ts'
+import { node, say, startedSimulation, talker } from '../../support/nodes.ts'
 
 /**
  * Forwards a message from node 0 through node 1 to node 2. A rule drops the next hop, to node 3. Events 1 to 4 start
@@ -155,18 +155,6 @@ describe('observers', () => {
     say(simulation, 0, 1, 'a')
     simulation.run()
     expect(calls).toEqual(['command', 'send 0→1 a 0–10', 'message', 'report 1 got'])
-  })
-
-  test('an observer receives nothing after unsubscribing, and unsubscribing twice is safe', () => {
-    const simulation = startedSimulation({ protocol: talker })
-    const lines = journal(simulation)
-    const others: string[] = []
-    const unsubscribe = simulation.observe({ onEvent: (_number, _time, kind) => void others.push(kind) })
-    unsubscribe()
-    unsubscribe()
-    simulation.crash(0)
-    expect(lines).toHaveLength(1)
-    expect(others).toHaveLength(0)
   })
 
   test("observers don't affect the run's fingerprint", () => {

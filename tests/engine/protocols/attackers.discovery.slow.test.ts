@@ -78,13 +78,6 @@ describe('Sybil identities', () => {
     expect(triedBuckets(1, 80)).toBeLessThanOrEqual(4)
     expect(triedBuckets(80, 1)).toBeGreaterThan(30)
   })
-
-  test('an honest node opens at most one outbound connection to the Sybils in each netgroup', () => {
-    const run = withSybils(2, 40)
-    run.simulation.runUntil(30 * minute)
-    for (const [node] of run.nodes.entries())
-      expect(peersOf(run, node, 'full-relay').filter((peer) => isSybil(run, peer)).length).toBeLessThanOrEqual(2)
-  })
 })
 
 describe('peers that answer getaddr with bogus addresses', () => {

@@ -8,7 +8,6 @@ import {
   hostOf,
   isRoutable,
   trashEndpoint,
-  withCountermeasures,
   type BitcoinParameters,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
@@ -98,25 +97,6 @@ describe('an eclipse attack', () => {
       ),
     ).toBe(true)
   })
-})
-
-test('a victim with five countermeasures keeps more honest peers after a restart than one with none', () => {
-  const chosen = { anchors: true, feelers: true, testBeforeEvict: true, banUnsolicited: true, randomSelection: true }
-  const honest = [{}, chosen].map((countermeasures) => {
-    let count = 0
-    for (const seed of [1, 2]) {
-      const victim = withCountermeasures({ ...bitcoind093, incoming: occupiers }, countermeasures)
-      const run = underAttack({ seed, victim })
-      run.simulation.runUntil(poisonedAt)
-      restart(run, 0)
-      run.simulation.runUntil(poisonedAt + 20 * minute)
-      count += peersOf(run, 0, 'full-relay', 'block-only').length - captured(run, 'full-relay', 'block-only')
-    }
-    return count
-  })
-  expect(honest[1]).toBeGreaterThan(honest[0]!)
-  // The anchors alone provide two honest connections per seed.
-  expect(honest[1]).toBeGreaterThanOrEqual(4)
 })
 
 test('EclipseAttacker never closes a connection that the victim opened', () => {

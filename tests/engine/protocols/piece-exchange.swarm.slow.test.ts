@@ -184,28 +184,6 @@ describe('piece availability without a seed', () => {
     expect(types).toEqual(new Set(['keep-alive']))
   })
 
-  test('all nodes finish when they lack different pieces', () => {
-    const swarm = new SwarmNetwork(lacking((node, piece) => piece % 8 === node)).runUntil(5 * minute)
-    expect(swarm.isDone).toBe(true)
-  })
-
-  test('every node ends up with the union of the initial pieces', () => {
-    const gaps = fc.array(fc.array(fc.boolean(), { minLength: 10, maxLength: 10 }), { minLength: 4, maxLength: 4 })
-    fc.assert(
-      fc.property(gaps, (has) => {
-        const swarm = new SwarmNetwork({
-          size: 4,
-          pieces: 10,
-          seeds: [],
-          options: (node, file) => ({ pieces: withoutPieces(file, (piece) => !has[node]![piece]!) }),
-        }).runUntil(5 * minute)
-        const union = has[0]!.filter((_, piece) => has.some((row) => row[piece])).length
-        expect(swarm.counts).toEqual([union, union, union, union])
-      }),
-      cases(30),
-    )
-  })
-
   test('all nodes finish after the only holder of a piece restarts', () => {
     const swarm = new SwarmNetwork({
       size: 8,

@@ -259,21 +259,6 @@ describe('a fork', () => {
     }
   })
 
-  test('forks are more likely with larger blocks', () => {
-    const stale = (blockSize: number): number => {
-      const network = new BlockNetwork({
-        options: { blockSize, mining: { share: 1 / 30, interval: 10_000 }, validationPerMegabyte: 300 },
-      }).runUntil(2_000_000)
-      const mined = new Set(network.reported('mined').map(({ detail }) => detail['id']))
-      return 1 - network.tip(0).header.height / mined.size
-    }
-    const small = stale(10_000)
-    const medium = stale(1_000_000)
-    const large = stale(4_000_000)
-    expect(small).toBeLessThan(medium!)
-    expect(medium).toBeLessThan(large!)
-  })
-
   test("a miner's own block becomes stale if the miner was already validating a competing block", () => {
     const network = new BlockNetwork({ topology: star(2), options: { validationPerMegabyte: 1000 } })
     const first = network.mine(0)

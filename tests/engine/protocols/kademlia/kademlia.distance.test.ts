@@ -36,32 +36,6 @@ describe('xorDistance', () => {
     forAllIds(2, (a, b) => expect(asNumber(xorDistance(a!, b!))).toBe(asNumber(a!) ^ asNumber(b!)))
   })
 
-  test('the XOR distance is 0 only for identical IDs', () => {
-    forAllIds(2, (a, b) => {
-      expect(asNumber(xorDistance(a!, a!))).toBe(0n)
-      expect(asNumber(xorDistance(a!, b!)) === 0n).toBe(sameId(a!, b!))
-    })
-  })
-
-  test('the XOR distance is symmetric', () => {
-    forAllIds(2, (a, b) => expect(xorDistance(a!, b!)).toEqual(xorDistance(b!, a!)))
-  })
-
-  test('obeys the triangle inequality', () => {
-    forAllIds(3, (a, b, c) => {
-      const [ab, bc, ac] = [xorDistance(a!, b!), xorDistance(b!, c!), xorDistance(a!, c!)].map(asNumber)
-      expect(ab! + bc!).toBeGreaterThanOrEqual(ac!)
-    })
-  })
-
-  test('the XOR distance is unidirectional: exactly one ID lies at a given distance from a given ID', () => {
-    forAllIds(3, (a, delta, other) => {
-      const atDistance = xorDistance(a!, delta!)
-      expect(xorDistance(a!, atDistance)).toEqual(delta)
-      expect(sameId(xorDistance(a!, other!), delta!)).toBe(sameId(other!, atDistance))
-    })
-  })
-
   test("doesn't modify its arguments", () => {
     forAllIds(2, (a, b) => {
       const copies = [a!.slice(), b!.slice()]

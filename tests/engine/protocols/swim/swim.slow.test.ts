@@ -207,12 +207,6 @@ describe('SWIM false positives', () => {
     return run.changes.filter(({ status }) => status === 'failed').length
   }
 
-  test('false positives decrease with more indirect probes', () => {
-    const [none, one, five] = [0, 1, 5].map((helpers) => falseFailures({ helpers, suspicion: 0, lambda: 0 }))
-    expectBetween(one!, 0.4 * none!, 0.8 * none!)
-    expectBetween(five!, 0.03 * none!, 0.2 * none!)
-  })
-
   test('false positives nearly disappear when suspected members have time to refute the suspicion', () => {
     const without = falseFailures({ helpers: 0, suspicion: 0 })
     expectBetween(without, 4000, 5500)

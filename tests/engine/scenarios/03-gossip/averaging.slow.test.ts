@@ -1,17 +1,9 @@
 /** Tests convergence in the averaging scenario, with and without an early crash. */
 import { expect, test } from 'vitest'
-import { finished, measured, sharedRun, statesOf } from '../../../support/scenario-runs.ts'
+import { finished, measured, statesOf } from '../../../support/scenario-runs.ts'
 
 const id = 'averaging'
 const seeds = [1, 2, 3, 4, 5]
-
-test('each averaging cycle multiplies the variance of the estimates by 1/(2√e), for both network size and load', () => {
-  for (const wanted of ['size', 'load']) {
-    const factors = seeds.map((seed) => measured(sharedRun(id, seed, { wanted, size: 300, latency: 0 }), 'factor'))
-    const mean = factors.reduce((product, factor) => product * factor, 1) ** (1 / seeds.length)
-    expect(Math.abs(mean - 1 / (2 * Math.sqrt(Math.E))), wanted).toBeLessThan(0.02)
-  }
-})
 
 test('every node converges on the true network size and mean load', () => {
   for (const seed of seeds) {

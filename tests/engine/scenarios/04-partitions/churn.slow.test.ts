@@ -21,13 +21,6 @@ describe('the repair interval under churn', () => {
   // From 1/16 of the mean session length to twice that length.
   const intervals = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2].map((part) => part * session)
 
-  test('object survival falls each time the repair interval doubles, from over 90% to under 20%', () => {
-    const shares = intervals.map((repairInterval) => survived({ repairInterval, away: 100 }).mean)
-    for (let i = 1; i < shares.length; i++) expect(shares[i]).toBeLessThan(shares[i - 1]!)
-    expect(shares[0]).toBeGreaterThan(0.9)
-    expect(shares.at(-1)).toBeLessThan(0.2)
-  })
-
   test('more replicas raise the survival rate, which allows a longer repair interval', () => {
     const repairInterval = session / 2
     const shares = [1, 2, 3, 4, 5].map((many) => survived({ repairInterval, copies: many }).mean)

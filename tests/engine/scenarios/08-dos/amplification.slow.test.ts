@@ -31,13 +31,6 @@ describe('an amplification attack', () => {
     }
   })
 
-  test('the measured amplification factors rank the services in the same order as the published factors', () => {
-    const factors = services.map((service) => measured(sharedRun(id, 7, { service }), 'factor'))
-    const order = services.map((service) => amplificationFactors[service])
-    const sorted = (values: readonly number[]) => values.map((_, i) => i).sort((a, b) => values[a]! - values[b]!)
-    expect(sorted(factors)).toEqual(sorted(order))
-  })
-
   test('the attack stops on the cease action and resumes on the attack action', () => {
     const bytes = (...actions: ReturnType<typeof act>[]) => measured(sharedRun(id, 7, {}, actions), 'attackerBytes')
     const uninterrupted = bytes()

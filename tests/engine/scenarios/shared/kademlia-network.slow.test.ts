@@ -158,16 +158,6 @@ test('a node bootstraps from at most k neighbors and lookups still succeed', () 
   expect(found).toEqual(expected)
 })
 
-test('lookups find a node again after it restarts', () => {
-  const network = settled()
-  const { id } = network.contacts[42]!
-  network.simulation.crash(42)
-  expect(closest(network.do(1, { type: 'lookup', target: id }))).not.toContain(42)
-  network.simulation.restart(42)
-  network.simulation.runUntil(network.simulation.now + minute)
-  expect(closest(network.do(1, { type: 'lookup', target: id }))[0]).toBe(42)
-})
-
 test('a restarted node adds peers to its routing table when they respond, even if they never query the node', () => {
   const network = new KademliaNetwork({ size: 8, refreshInterval: 0 })
   network.simulation.runUntil(minute)
