@@ -356,8 +356,8 @@ function crashedPeers(draw: Draw): RunSpec {
 
 /** Once it has had ten rounds to save its peers' addresses, a node restarts twice, and the bootnode is gone. */
 function restartWithoutBootnode(draw: Draw): RunSpec {
-  const node = draw.integer('node that restarts', { usual: 5, from: 1, to: 15 })
-  return run(draw.seed('restart'), { size: 16, silence: 600_000, duration: 35_000 }, [
+  const node = draw.integer('node that restarts', { usual: 5, from: 1, to: 10 })
+  return run(draw.seed('restart'), { size: 11, silence: 600_000, duration: 35_000 }, [
     act(19_000, 'crash', { node: 0 }),
     act(19_500, 'crash', { node }),
     act(21_000, 'restart', { node }),

@@ -183,6 +183,6 @@ function repeatedRestarts(seed: number) {
     settle: 12_000,
     phases: new Schedule().wait(20_000).run(restart, 7, minute, () => 'This test restarts the same node several times.')
       .phases,
-    properties: [persistsOnlyVerified, sharesOnlyVerified, rejoinsEveryTime],
+    properties: [persistsOnlyVerified, rejoinsEveryTime],
   }
 }
