@@ -9,6 +9,7 @@ import { markdownCodeBlock, escapeMarkdown } from '../../../cli/class/outputs/st
 import type { StudentGrade } from '../../../cli/class/grades/student-grade.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { gossip, reportOf } from '../support/class.ts'
+import { markOf, studentOf } from '../support/class-data.ts'
 
 /** Generates strings that are dense in characters with a special meaning in some format. */
 const hostile = fc
@@ -110,21 +111,13 @@ describe("a report's file name", () => {
 })
 
 describe('the gradebook', () => {
-  const gradeOf = (text: string, score: number): StudentGrade => ({
-    student: { id: text, name: text, email: text, group: text, submission: '' },
-    submission: text,
-    labs: [reportOf(gossip, [])],
-    parts: [{ lab: gossip.id, points: score, score, max: 100, isGraded: true }],
-    handedIn: null,
-    handedInFrom: '',
-    sources: [],
-    late: 0,
-    penalty: 0,
-    points: score,
-    score,
-    max: 100,
-    remarks: [text],
-  })
+  const gradeOf = (text: string, score: number): StudentGrade =>
+    markOf(text, {
+      student: studentOf(text, { name: text, email: text, group: text }),
+      labs: [reportOf(gossip, [])],
+      score,
+      remarks: [text],
+    })
 
   it.each([
     [0, '0'],

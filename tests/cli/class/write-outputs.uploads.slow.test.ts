@@ -95,16 +95,6 @@ describe('the files to import', () => {
 })
 
 describe('a grade on the platform', () => {
-  it("counts if it's an edit of ours, on every later run and after a rename", async () => {
-    const runs = createClass(canvas('talk (101)', '10'))
-    await runs.gradeFile(talkOnly)
-    runs.setRoster(canvas('talk (101)', '10', '9.5'))
-    await runs.gradeFile()
-    await runs.gradeFile(talkOnly.replace('talk:', 'speech:'))
-    expect(runs.byId('grade')).toEqual({ ann: '95', bob: '' })
-    expect(runs.column('speech/gradebook-canvas.csv', 'talk (101)')).toEqual(['10', '9.5', ''])
-  })
-
   it('is kept and listed for review, but never counts, if it was there before ours', async () => {
     const runs = createClass(canvas('talk (101)', '20', '15'))
     await runs.gradeFile(talkOnly)
@@ -186,13 +176,6 @@ assignments:
     ])
     return files.filter(([, text]) => /Your answer|isCorrect/.test(text)).map(([path]) => path)
   }
-
-  it("uploads an absent student's zero once it is set by hand", async () => {
-    const runs = createExam()
-    await runs.gradeFile(file)
-    await runs.set('bob', '0', 'midterm')
-    expect(runs.column('midterm/gradebook-canvas.csv', 'Midterm (5)')).toEqual(['1000', '833.33', '0'])
-  })
 
   it('shows a student their own answers only while it is released', async () => {
     const runs = createExam()

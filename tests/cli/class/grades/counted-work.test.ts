@@ -14,6 +14,7 @@ const uploads = {
 test.each([
   ['other absent starter good', false, 'good', true],
   ['oversized good', false, 'good', true],
+  ['oversized unclear', false, 'oversized', true],
   ['oversized starter', false, 'oversized', true],
   ['unclear good', false, 'unclear', false],
   ['unclear good', true, 'good', true],

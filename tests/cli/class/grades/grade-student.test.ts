@@ -91,9 +91,28 @@ describe('an excused student', () => {
   })
 })
 
-it("doesn't tell a student to wait for the deadline if every lab has a manual grade", () => {
+it('withholds the total until the deadline, unless every lab has a manual grade', () => {
   const manualGrades = [...labs.map((lab) => manualGrade('ann', lab, 50)), manualGrade('bob', gossip, 50)]
   const [ann, bob] = gradeTerm([week], [], { manualGrades, settings: { asOf: due - 1 } }).grades.all
+  expect([ann.score, bob.score]).toEqual([100, null])
   expect(ann.remarks.join()).not.toContain('no grade yet')
   expect(bob.remarks.join()).toContain('no grade yet')
+})
+
+it('withholds a grade during an extension, and before the deadline for a student with no work', () => {
+  const until = due + dayMs
+  const roster = [
+    studentOf('ann', { extension: { until } }),
+    studentOf('bob', { extension: { by: dayMs } }),
+    studentOf('cem'),
+    studentOf('dan'),
+  ]
+  const assignment = labAssignment('week', [gossip], { settings: { roster } })
+  const submitted = ['ann', 'bob', 'cem'].map((id) => work(id, gossip, { points: 10 }))
+  const scoresAt = (asOf: number) =>
+    gradeTerm([assignment], submitted, { settings: { roster, asOf } }).grades.all.map(({ score }) => score)
+  expect(scoresAt(due - 1)).toEqual([null, null, 10, null])
+  expect(scoresAt(due)).toEqual([null, null, 10, 0])
+  expect(scoresAt(until - 1)).toEqual([null, null, 10, 0])
+  expect(scoresAt(until)).toEqual([10, 10, 10, 0])
 })

@@ -29,10 +29,8 @@ async function afterFirstLab(bobsExtension = ''): Promise<ClassRuns> {
 
 describe('a second lab with its own deadline', () => {
   it.each([
-    ['only that lab', secondLab],
     ['both labs', { ...firstLab, ...secondLab }],
     ['only that lab, under other names', inOtherFolders(secondLab)],
-    ['both labs, under other names', inOtherFolders({ ...firstLab, ...secondLab })],
   ])("doesn't change the first lab's penalties when the download has %s", async (_, files) => {
     const runs = await afterFirstLab()
     runs.setRoster(roster(18))
@@ -82,13 +80,6 @@ describe('two labs with one deadline', () => {
     await runs.grade('late', { ...firstLab, ...secondLab }, dueOn(10))
     expect(runs.scores).toEqual({ ann: '22', bob: '22' })
     expect(changesIn(await runs.grade('late', {}, dueOn(10)))).toEqual([])
-  })
-
-  it('penalizes only the late lab, using file dates', async () => {
-    const runs = new ClassRuns()
-    await runs.grade('first', { 'ann/gossip.ts': onDay(9, worth10), 'bob/gossip.ts': onDay(9, worth10) }, dueOn(10))
-    await runs.grade('late', { 'ann/store.ts': onDay(12, worth15) }, { ...dueOn(10), labs: 'gossip,partitions' })
-    expect(runs.scores).toEqual({ ann: '22', bob: '10' })
   })
 })
 

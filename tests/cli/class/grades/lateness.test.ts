@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { describeLatePenalty, measureLateness } from '../../../../cli/class/grades/lateness.ts'
+import { measureLateness, formatDuration, formatPercent } from '../../../../cli/class/grades/lateness.ts'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import { studentOf } from '../../support/class-data.ts'
 
@@ -30,18 +30,6 @@ it.each([
 
 it('work without a submission time is on time', () => {
   expect(measureLateness(studentOf('ann'), { at: null, from: '' }, settings).late).toBe(0)
-})
-
-it("explains a penalty with both times in the class's time zone", () => {
-  const lateness = measureLateness(studentOf('ann'), { at: due + 2 * dayMs, from: 'platform' }, settings)
-  expect(describeLatePenalty(lateness, 80, 'Asia/Tokyo')).toBe(
-    'submitted 2 days late (at 2027-02-10 09:00 Asia/Tokyo; due 2027-02-08 09:00 Asia/Tokyo): 20% of 80 points deducted',
-  )
-})
-
-it('says when a penalty is based on file dates, and when it has reached the maximum', () => {
-  const lateness = measureLateness(studentOf('ann'), { at: due + 3 * dayMs, from: 'files' }, settings)
-  expect(describeLatePenalty(lateness, 80)).toMatch(/, based on file dates;.* 30% .* \(the maximum penalty\)$/)
 })
 
 describe('when the clocks change in Berlin', () => {
@@ -79,4 +67,21 @@ describe('when the clocks change in Berlin', () => {
   it('an hourly rate counts the extra hour', () => {
     expect(inBerlin(beforeFall, '2026-10-25T23:59+01:00', { unit: dayMs / 24 }).penalty).toBe(0.25)
   })
+})
+
+it.each([
+  [1, '1 minute'],
+  [60_001, '2 minutes'],
+  [3_599_999, '1 hour'],
+  [3_600_001, '2 hours'],
+  [2 * dayMs - 3_600_000, '47 hours'],
+  [2 * dayMs - 3_599_999, '2 days'],
+  [2 * dayMs, '2 days'],
+  [2 * dayMs + 1, '3 days'],
+])('rounds a delay of %d ms up to %s', (lateMs, text) => {
+  expect(formatDuration(lateMs)).toBe(text)
+})
+
+it('shows a penalty with one decimal', () => {
+  expect([0.125, 1 / 3].map(formatPercent)).toEqual(['12.5%', '33.3%'])
 })

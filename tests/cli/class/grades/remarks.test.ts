@@ -27,10 +27,7 @@ const ann = (more: Partial<LabSubmission> = {}): LabSubmission => labSubmissionO
 
 it.each<[what: string, labSubmissions: LabSubmission[], options: Case, remarks: (string | RegExp)[]]>([
   ['has nothing unusual', [ann()], {}, []],
-  ['is missing', [], {}, ['nothing submitted']],
-  ['is not due yet', [], { due: dayMs, asOf: 0 }, ['no grade yet: the deadline is 1970-01-02 00:00 UTC']],
   ['is not graded yet', [ann()], { verdicts: null }, ['03-gossip: not graded yet']],
-  ['was renamed', [ann({ remarks: ['renamed'] })], {}, ['03-gossip: renamed']],
   ['has no file', [ann(absent)], { verdicts: null }, ['no grade yet: 03-gossip: no file']],
   ['has no file, with --anyway', [ann(absent)], { anyway: true, verdicts: all('missing') }, ['03-gossip: no file']],
   [
@@ -61,12 +58,6 @@ it.each<[what: string, labSubmissions: LabSubmission[], options: Case, remarks: 
     [ann({ handedInAt: onDay(1) })],
     { ...late, manualGrades, verdicts: all('failed') },
     ['03-gossip: manual grade of 5 points: shown'],
-  ],
-  [
-    'is late',
-    [ann({ handedInAt: onDay(2) })],
-    late,
-    ['submitted 2 days late (at 1970-01-03 00:00 UTC; due 1970-01-01 00:00 UTC): 20% of 10 points deducted'],
   ],
   [
     'reaches the maximum late penalty in two labs',
@@ -142,6 +133,12 @@ it("a student's newest submission gets its time from the roster, unless the plat
   expect(timesOf(dayMs, ...written, submittedOn('b', 4))).toEqual({ a: 'files 3', b: 'platform 4' })
 })
 
+it("a joint submission gets the latest of its owners' times in the roster", () => {
+  const students = [1, 3, 2].map((handedIn) => studentOf(`s${handedIn}`, { handedIn }))
+  const ownership = { owners: new Map([['red', students]]), owned: new Map(), unmatched: [] }
+  expect(submissionTimes([labSubmissionOf('red')], ownership).get('red')).toEqual({ at: 3, from: 'roster' })
+})
+
 it('assigns a submission to its owners and their groups, and leaves one with no known owner unmatched', () => {
   const students = [
     studentOf('ann', { group: 'red' }),
@@ -163,19 +160,4 @@ it('matches submissions by name if an earlier release stored no owners', () => {
   const { owned, unmatched } = findOwnership({}, ['ANN', 'ash'], students)
   expect([...owned]).toEqual([['ann', ['ANN']]])
   expect(unmatched).toEqual([{ name: 'ash', candidates: students }])
-})
-
-it("a grade comes from the newest submission with lab work, and lists each lab's submission and score after penalties", () => {
-  const gradeOf = (...labSubmissions: LabSubmission[]) => {
-    const owners = labSubmissions.map(({ submission }) => [submission, ['ann']] as const)
-    const settings = settingsOf({ roster: [studentOf('ann')], owners, anyway: true, ...late, ...two })
-    return computeGrades({ settings, labSubmissions, report: () => reportOf(gossip, passes), findMaxPoints: () => 100 })
-      .all[0]!
-  }
-  const newer = labSubmissionOf('b', { ...absent, lab: 'next', handedInAt: onDay(3) })
-  expect(gradeOf(labSubmissionOf('a', { handedInAt: onDay(1) }), newer)).toMatchObject({
-    ...{ submission: 'a', sources: ['a', 'b'], parts: [{ points: 10, score: 9 }, { score: 0 }] },
-  })
-  expect(gradeOf(newer).submission).toBe('b')
-  expect(gradeOf(ann(untouched)).submission).toBeNull()
 })

@@ -42,49 +42,44 @@ it('renders and links every section for an empty class, without empty lists or N
   expect(text.split('<body>')[1]).not.toMatch(/<ul>|class="warn"|more not shown|NaN/)
 })
 
-it('the histogram includes only students who submitted work, and the remaining students are listed by reason for exclusion', () => {
-  const byHand = { student: '', lab: '', points: 1, why: '', at: '' }
+it('counts only submitted work in the histogram and the median, and lists the rest by reason', () => {
   const part = { lab: '', points: 1, score: 1, max: 1, isGraded: true }
   const all = [
-    ...[markOf('ann'), markOf('bob', { submission: null, score: 0, parts: [part] })],
+    markOf('ann'),
+    markOf('bob', { submission: null, score: 0, parts: [part] }),
     markOf('cem', { submission: null, score: null, question: 'whose?' }),
-    markOf('dan', { submission: null, parts: [part, { ...part, byHand }] }),
+    markOf('dan', { submission: null, score: 15, parts: [part, { ...part, byHand: {} }] }),
+    markOf('eve', { score: 95 }),
   ]
-  const scores = sectionOf(
-    page({ grades: { all, unmatched: [{ name: 'x', candidates: [] }], counted: [], reviews: [] } }),
-    'scores',
-  )
+  const text = page({ grades: { ...gradesOf(...all), unmatched: [{ name: 'x', candidates: [] }] } })
+  const figures = Array.from(text.matchAll(/<b>([^<]*)<\/b>([^<]*)<\/div>/g), ([, value, name]) => [name, value])
+  expect(Object.fromEntries(figures)).toEqual({
+    students: '5',
+    submitted: '3',
+    'not graded yet': '1',
+    'median of submitted work': '15%',
+    'mean of submitted work': '40%',
+    'mean, counting missing work as 0': '30%',
+  })
+  const scores = sectionOf(text, 'scores')
   expect(scores).toContain('0 to 10%: 0, 10 to 20%: 2,')
   expect(textOf(scores)).toMatch(/Nothing submitted \(0 points\): bob Submissions that match no student: x$/)
 })
 
-it("shows each student's points, with their remarks and similarity on a row of their own", () => {
-  const parts = [{ lab: 'a', points: 12, score: 10.8, max: 100, isGraded: true }]
+it("shows each student's group and points, and links to their report under its safe name", () => {
   const student = studentOf('Ann', { name: 'Ann Ash', group: 'red' })
-  const data = {
-    grades: gradesOf(
-      markOf('week 2', { student, parts, score: 10.806, remarks: ['late', 'renamed'] }),
-      markOf('bob', { submission: null, score: null }),
-    ),
-    similarities: [
-      {
-        lab: '03-gossip',
-        pairs: [],
-        referenceSimilarity: new Map([['week 2', 0.256]]),
-        hintShare: new Map([['week 2', 0.7]]),
-      },
-    ],
-  }
-  const section = sectionOf(page({ ...data, settings: settingsOf({ roster: [student] }) }), 'students')
-  const table = tableOf(section)
-  expect(table).toEqual([
-    ['student', 'points'],
-    ['Ann Ann Ash (group red)', '10.81 of 100'],
-    ['late renamed Reference similarity: 26% in 03-gossip Matches the hints: 70% in 03-gossip'],
-    ['bob', '–'],
-    [''],
-  ])
+  const grades = gradesOf(markOf('week 2', { student, score: 10.806 }), markOf('bob', { score: null }))
+  const section = sectionOf(page({ grades, settings: settingsOf({ roster: [student] }) }), 'students')
+  expect(tableOf(section).slice(1)).toEqual([['Ann Ann Ash (group red)', '10.81 of 100'], [''], ['bob', '–'], ['']])
   expect(section).toMatch(/href="reports\/ann-[0-9a-f]{16}\.html"/)
+})
+
+it("draws each task's pass rate, and has placeholders for a task that nobody was graded on", () => {
+  const ungraded = { lab: 'a', task: 'b', title: 'B', max: 15, graded: 0, passed: 0 }
+  const items = [0.25, null].map((share) => ({ ...ungraded, share, mean: null, discrimination: null }))
+  const section = sectionOf(page({ items }), 'tasks')
+  expect(section.match(/width:\d+%/g)).toEqual(['width:25%', 'width:0%'])
+  expect(tableOf(section)[2]).toEqual(['a', 'B b', 'none 0 of 0', 'none of 15', 'n/a'])
 })
 
 it('the summary page shows at most 40 groups of similar failures with five student names each, and counts the rest', () => {
@@ -123,28 +118,10 @@ it('lists each grader version, grading key, and sandbox protection once, in alph
   ])
 })
 
-it("the gradebook has each task's points, the latest grading time, and empty cells for unknown values", () => {
-  const next = { ...gossip, id: 'next' }
-  const report = (day: string, passed: string): LabReport => ({
-    ...reportOf(gossip, [{ task: passed, status: 'passed' }]),
-    ...{ gradedAt: day, terms: { grader: '1.2', seeds: 'public and hidden' as const, key: 'abc' } },
-  })
-  const grades = [
-    markOf('ann', { labs: [report('day 2', 'spread'), report('day 1', 'deliver')], remarks: ['a', 'b'] }),
-    markOf('bob', { labs: [null, report('day 1', 'deliver')], handedInFrom: 'files' }),
-    markOf('cem', { submission: null }),
-  ]
-  const [ann, bob, cem] = parse<Record<string, string>>(gradebookCsv(grades, [gossip, next]), { columns: true })
-  const settings = { seeds: 'public and hidden', key: 'abc', grader: '1.2' }
-  const [deliver, spread] = gossip.tasks.map(({ points }) => String(points))
-  expect(ann).toMatchObject({ '03-gossip/deliver': '0', '03-gossip/spread': spread, 'next/deliver': deliver })
-  expect(ann).toMatchObject({ graded_at: 'day 2', remarks: 'a; b', ...settings })
-  expect(bob).toMatchObject({ '03-gossip/deliver': '', graded_at: 'day 1', handed_in_from: 'files', ...settings })
-  expect(cem).toMatchObject({ submission: '', handed_in: '', graded_at: '', seeds: '', next: '' })
-})
-
-it('the gradebook leaves the tasks empty while their lab has no grade', () => {
-  const graded = markOf('ann', { labs: [reportOf(gossip, [])] })
-  const pending = { ...graded, parts: [{ ...graded.parts[0]!, points: null }] }
-  expect(parse(gradebookCsv([pending], [gossip]), { columns: true })).toMatchObject([{ '03-gossip/deliver': '' }])
+it('the gradebook has the latest grading time, and leaves the tasks empty while their lab has no grade', () => {
+  const labs = ['day 2', 'day 1'].map((gradedAt) => ({ ...reportOf(gossip, []), gradedAt }))
+  const grade = markOf('ann', { labs, parts: [{ points: null }, { points: 0 }] })
+  expect(parse(gradebookCsv([grade], [gossip, { ...gossip, id: 'next' }]), { columns: true })).toMatchObject([
+    { '03-gossip/deliver': '', 'next/deliver': '0', graded_at: 'day 2' },
+  ])
 })

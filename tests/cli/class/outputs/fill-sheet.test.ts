@@ -127,3 +127,14 @@ it("describeGradeColumns() names each lab's gradebook column, and suggests --col
   ])
   expect(describeGradeColumns(sheetOf('canvas', [], { marks: [] }), ['03-gossip'])).toHaveLength(1)
 })
+
+it("leaves out the students without work if an earlier release didn't store the platform's entries", () => {
+  const { entries: _, ...sheet } = parseRoster('Student,ID,Section,Gossip (7)\nAsh,ann,1,\nElm,eve,1,5', 'r.csv').sheet!
+  const grades = [...ann(), markOf('eve', { parts: [partOf('03-gossip', 0, false)] })]
+  expect(fillSheet(sheet, grades).split('\r\n').slice(2, -1)).toEqual(['Ash,ann,1,50'])
+})
+
+it("scales a lab's score by that lab's maximum alone", () => {
+  const parts = [partOf('03-gossip', 50), partOf('04-partitions', 20)]
+  expect(rowOf(sheetOf('canvas', ['']), ann({ parts }))).toBe('"a""1",5,20')
+})

@@ -1,6 +1,6 @@
 /** The histogram's geometry must match its counts. */
 import { expect, it } from 'vitest'
-import { histogram } from '../../../../cli/class/outputs/histogram.ts'
+import { histogram, binScores } from '../../../../cli/class/outputs/histogram.ts'
 import { range } from '../../support/class-data.ts'
 
 /** Returns the numeric attributes of each matching element, with its text content as `text`. */
@@ -45,3 +45,7 @@ it.each([[[4, 0, 1, 0, 0, 2, 0, 0, 0, 3]], [range(10).map(() => 0)]])(
     expect(svg).toContain(`80 to 90%: 0, 90 to 100%: ${counts[9]}"`)
   },
 )
+
+it('puts a score on a boundary in the higher bin', () => {
+  expect(binScores([0, 0.0999, 0.1, 0.3, 0.1 + 0.2, 0.9, 1, 1.2, -0.1])).toEqual([3, 1, 0, 2, 0, 0, 0, 0, 0, 3])
+})

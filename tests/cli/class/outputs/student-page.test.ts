@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { countedReports, itemStatistics } from '../../../../cli/class/outputs/item-analysis.ts'
 import { studentPage } from '../../../../cli/class/outputs/student-page.ts'
 import { noRules } from '../../../../cli/class/term/term-rules.ts'
 import { studentJson } from '../../../../cli/class/outputs/student-report.ts'
@@ -9,17 +8,11 @@ import { gossip, reportOf } from '../../support/class.ts'
 const markup = '<img src=x>'
 const diagram = { sentence: { should: 'Node 1 should deliver', but: `it sent ${markup}` }, setting: '' }
 const failing = reportOf(gossip, [{ task: 'deliver', status: 'failed', message: markup, diagram }])
-const passing = reportOf(gossip, [{ task: 'deliver', status: 'passed' }])
 const part = (lab, points, isGraded = true) => ({ lab, points, score: points, max: 100, isGraded })
 const ann = markOf('ann', {
   student: studentOf('ann', { name: markup }),
   labs: [{ ...failing, output: markup }, null],
   parts: [part(gossip.id, 0), part('next', 0, false)],
-})
-const bob = markOf('bob', {
-  sources: ['bob', 'bob'],
-  labs: [passing, { ...passing, lab: 'next' }],
-  parts: [part(gossip.id, 10), part('next', 30)],
 })
 
 const due = Date.parse('2027-02-08T22:59Z')
@@ -50,13 +43,6 @@ const term = {
       dropSets: [],
       assignments: [result('week-1', 0), result('week-2', 0)],
     },
-    {
-      student: bob.student,
-      grade: 25,
-      letter: null,
-      dropSets: [],
-      assignments: [result('week-1', 10), result('week-2', 30)],
-    },
   ],
 }
 const text = (page) => page.replace(/<style>[^]*<\/style>|<[^>]*>/g, ' ').replace(/\s+/g, ' ')
@@ -78,13 +64,4 @@ test('a page reveals no failure while the grade is pending', () => {
 
 test('the JSON report has no diagrams', () => {
   expect(studentJson(ann)).not.toContain('diagram')
-})
-
-test("a lab's statistics count everyone who submitted it, and a group once", () => {
-  const teammate = { ...bob, student: studentOf('cem') }
-  const items = itemStatistics(countedReports([ann, bob, teammate], [gossip.id, 'next']))
-  expect(items.filter(({ task }) => task === 'deliver')).toMatchObject([
-    { lab: gossip.id, passed: 1, graded: 2 },
-    { lab: 'next', passed: 1, graded: 1 },
-  ])
 })

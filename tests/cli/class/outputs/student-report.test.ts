@@ -6,6 +6,7 @@ import { packReports } from '../../../../cli/class/outputs/pack-reports.ts'
 import { findOwnRoute } from '../../../../cli/class/outputs/return-paths.ts'
 import { studentJson, studentReport } from '../../../../cli/class/outputs/student-report.ts'
 import type { LabReport, TaskReport } from '../../../../cli/grading/report.ts'
+import { markOf } from '../../support/class-data.ts'
 
 const task = (title: string, max: number, message?: string): TaskReport => ({
   ...{ id: title.toLowerCase(), title, tier: 'core' as const, seconds: 0, max },
@@ -21,12 +22,7 @@ const reportOf = (tasks: readonly TaskReport[], more: Partial<LabReport> = {}): 
   ...{ gradedAt: '', seconds: 0, ...more },
 })
 
-const gradeOf = (id: string, more: Partial<StudentGrade> = {}): StudentGrade => ({
-  student: { id, name: '', email: '', group: '', submission: '' },
-  handedInFrom: '',
-  ...{ submission: id, sources: [id], labs: [], parts: [], handedIn: null, late: 0, penalty: 0 },
-  ...{ points: 12, score: 12, max: 60, remarks: [], ...more },
-})
+const gradeOf = (id: string, more = {}): StudentGrade => markOf(id, { points: 12, score: 12, max: 60, ...more })
 
 const byHand = { student: '', lab: '', points: 2, why: 'Shown', at: '' }
 
@@ -96,35 +92,12 @@ hello
   })
 })
 
-it("a report omits empty sections, and doesn't repeat an error that affects every task", () => {
-  const tasks = [task('Spread', 10, 'no file'), task('Repair', 20, 'no file')]
-  const parts = [{ lab: 'one', points: 2, score: 2, max: 30, isGraded: true, byHand }]
-  expect(studentReport(gradeOf('bob', { score: null, labs: [reportOf(tasks, { score: 0 })], parts })))
-    .toBe(`# bob: no grade yet
-
-## one: Gossip
-
-**2 of 30 points** (manual grade): Shown
-
-Autograder result:
-
-0 of 30 points (public tests, grader version 1.0.0).
-
-| task | result | points |
-|---|---|---|
-| Spread | failed | 0 of 10 |
-| Repair | failed | 0 of 20 |
-
-### All tasks
-
-\`\`\`text
-no file
-\`\`\`
-`)
+it('a report omits its empty sections if there is no work or no grade', () => {
   const none = { lab: 'one', points: 0, score: 0, max: 30, isGraded: false }
-  const nothing = gradeOf('cem', { submission: null, handedIn: null, score: 0, labs: [null], parts: [none] })
+  const nothing = gradeOf('cem', { submission: null, score: 0, labs: [null], parts: [none] })
   expect(studentReport(nothing)).toBe('# cem: 0 of 60 points\n\n## one\n\nWe found no work for this lab.\n')
   expect(JSON.parse(studentJson(nothing))).toMatchObject({ submission: null, handedIn: null })
+  expect(studentReport(gradeOf('bob', { score: null }))).toBe('# bob: no grade yet\n')
 })
 
 it('packs each report under the path that the platform expects, unless students share that path or have no graded work', () => {

@@ -1,9 +1,7 @@
-/** Tests which gradebook column receives a lab's grade, and when an existing entry is kept. */
+/** Tests which gradebook column receives a lab's grade. */
 import { expect, it } from 'vitest'
-import { fixedGrades } from '../../../../cli/class/grades/fixed-grades.ts'
 import type { ImportSheet, GradeColumn } from '../../../../cli/class/roster/import-sheet.ts'
-import { platformEntries, gradeTargets } from '../../../../cli/class/roster/lab-columns.ts'
-import { studentOf } from '../../support/class-data.ts'
+import { gradeTargets } from '../../../../cli/class/roster/lab-columns.ts'
 
 const gossip = '03-gossip'
 const swarm = '10-swarm'
@@ -44,26 +42,4 @@ it.each<[what: string, sheet: ImportSheet, targets: string[]]>([
   expect(
     gradeTargets(sheet, [gossip, swarm]).map(({ column: { name }, isNew }) => (isNew ? `new ${name}` : name)),
   ).toEqual(targets)
-})
-
-it("a grade entered on the platform is kept unless one of the column's labs has submitted work or a manual grade", () => {
-  const sheet = sheetOf('canvas', column('Quiz'), column('Gossip and swarm'))
-  const entries = [
-    ['ann', ['1', 'EX']],
-    ['bob', ['1', '']],
-  ] as const
-  const entered = platformEntries({ ...sheet, entries }, [gossip, swarm])
-  expect(entered.get('bob')).toEqual([])
-  expect(platformEntries(sheet, [gossip]).size).toBe(0)
-  const byHand = { student: 'ann', lab: swarm, points: 5, why: '', at: '' }
-  const fixed = (isWork: boolean, manualGrades: (typeof byHand)[] = []) => {
-    const work = [{ lab: gossip, labSubmission: undefined, isWork }]
-    return Object.fromEntries(
-      fixedGrades({ student: studentOf('ann'), work, manualGrades, entered: entered.get('ann')! }),
-    )
-  }
-  const stays = { points: null, score: null, isGraded: false, entered: 'EX' }
-  expect(fixed(false)).toEqual({ [gossip]: stays, [swarm]: stays })
-  expect(fixed(true)).toEqual({})
-  expect(fixed(false, [byHand])).toEqual({ [swarm]: { points: 5, score: 5, isGraded: true, byHand } })
 })

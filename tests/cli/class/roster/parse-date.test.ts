@@ -16,6 +16,7 @@ it.each([
   ['Excel', '11/30/26 17:58'],
   ['Excel', '30-Nov-26 17:58'],
   ['Brightspace', '30 November, 2026 558 PM'],
+  ['Brightspace', 'Nov 30, 2026 558 PM'],
   ['Brightspace', '30 November, 2026 558PM'],
   ['Brightspace', '30 nov. 2026 17 h 58'],
   ['Gradescope', '2026-11-30 17:58:00.000000000 Z'],

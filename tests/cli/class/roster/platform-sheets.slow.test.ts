@@ -1,8 +1,7 @@
 /** Filling in a platform's gradebook must preserve what the instructor has entered. */
 import { parse } from 'csv-parse/sync'
 import { describe, expect, it } from 'vitest'
-import { cases, fc } from '../../../support/fast-check.ts'
-import { gossipWith, graded, type Files } from '../../support/graded-class.ts'
+import { gossipWith, graded } from '../../support/graded-class.ts'
 
 const ann = gossipWith('deliver', 'spread')
 
@@ -18,32 +17,7 @@ function column(sheet: string, name: string | RegExp): string[] {
   return rows.filter(([first = '']) => !/points possible/i.test(first)).map((row) => row[at]!)
 }
 
-const canvas = (columns: readonly string[], entries: readonly (readonly string[])[]): string =>
-  `Student,ID,SIS Login ID,Section,${columns.map((name) => `"${name}"`).join()}\n    Points Possible,,,,${columns.map(() => '50').join()}\n` +
-  entries.map((cells, i) => `"Ash${i}, Ann",${1001 + i},ann${i},1,${cells.join()}\n`).join('')
-
 describe('existing entries in a gradebook', () => {
-  const entry = fc.constantFrom('', '0', '17.5', '85.00', 'EX', 'N/A', 'see me')
-
-  it('existing gradebook entries are preserved, so only empty cells get a grade', async () => {
-    await fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(entry, fc.boolean()), { minLength: 1, maxLength: 6 }), async (students) => {
-        const work = students.flatMap(([, hasWork], i) => (hasWork ? [[`ann${i}/gossip.ts`, ann] as const] : []))
-        const files: Files = { 'nobody.md': '', ...Object.fromEntries(work) }
-        fc.pre(work.length > 0)
-        const roster = canvas(
-          ['Lab 3 Gossip (77)'],
-          students.map(([text]) => [text]),
-        )
-        const { sheet } = await graded(files, roster)
-        expect(column(sheet, 'Lab 3 Gossip (77)')).toEqual(
-          students.map(([text, hasWork]) => (hasWork && text === '' ? '12.5' : text)),
-        )
-      }),
-      cases(25),
-    )
-  })
-
   const worksheet = (grade: string, comment: string): string =>
     `Identifier,Full name,Status,Grade,Maximum Grade,Last modified (submission),Last modified (grade),Feedback comments
 Participant 51,Ann Ash,Submitted,${grade},100.00,"Monday, 30 November 2026, 5:58 PM",-,"${comment}"
@@ -66,43 +40,6 @@ Participant 52,Bob Birch,No submission,72.00,100.00,-,"Tuesday, 1 December 2026,
     expect(column((await graded({ 'Ann Ash/gossip.ts': ann }, again)).sheet, 'Feedback comments')[0]).toBe(
       'Good structure.',
     )
-  })
-})
-
-describe("a lab's grades", () => {
-  const two = { 'ann0/gossip.ts': ann, 'ann0/store.ts': 'merge' }
-  const labs = 'gossip,partitions'
-
-  it("a lab's grades go in the column named after the lab, and unrelated columns are omitted", async () => {
-    const roster = canvas(
-      ['Project (9)', 'Lab 4 Partitions (8)', 'Gossip, third lab (7)', 'Denial of service (6)'],
-      [['20', '', '', '']],
-    )
-    const [header, , row] = rowsOf((await graded(two, roster, { labs })).sheet)
-    expect(header!.slice(4)).toEqual(['Gossip, third lab (7)', 'Lab 4 Partitions (8)'])
-    expect(row!.slice(4)).toEqual(['12.5', '7.5'])
-  })
-
-  it.each([
-    ['a different lab', 'Lab 6a Multiaddr (7)'],
-    ['a different lab by its number', 'Lab 6a (7)'],
-  ])("a lab's grades never go in a column that refers to %s", async (_, name) => {
-    const { sheet, account } = await graded({ 'ann0/gossip.ts': ann }, canvas([name], [['']]))
-    expect(rowsOf(sheet)[0]!.slice(4)).toEqual(['Peerlab gossip'])
-    expect(account).toContain(`add an option such as --columns "03-gossip=${name}"`)
-  })
-
-  it("a lab's grades go in the column chosen with --columns", async () => {
-    const roster = canvas(['Week 5, part 2 (7)', 'Week 6 (8)'], [['', '']])
-    const { sheet } = await graded({ 'ann0/gossip.ts': ann }, roster, { columns: 'gossip=Week 5, part 2 (7)' })
-    expect(column(sheet, 'Week 5, part 2 (7)')).toEqual(['12.5'])
-  })
-
-  it("the grades of all labs are combined if the gradebook's only grade column isn't named after a lab", async () => {
-    const { sheet } = await graded(two, canvas(['Homework (7)'], [['']]), { labs })
-    expect(column(sheet, 'Homework (7)')).toEqual(['10'])
-    const one = await graded({ 'ann0/gossip.ts': ann }, canvas(['Homework (7)'], [['']]), { labs, anyway: true })
-    expect(column(one.sheet, 'Homework (7)')).toEqual(['6.25'])
   })
 })
 

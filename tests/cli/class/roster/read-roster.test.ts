@@ -105,76 +105,37 @@ describe("Moodle's grading worksheet", () => {
   it.each([
     [
       'German',
-      [
-        'ID',
-        'Vollständiger Name',
-        'E-Mail-Adresse',
-        'Bewertung',
-        'Bestwertung',
-        'Zuletzt geändert (Abgabe)',
-        'Zuletzt geändert (Bewertung)',
-        'Feedback als Kommentar',
-      ],
+      'ID,Vollständiger Name,E-Mail-Adresse,Bewertung,Bestwertung,' +
+        'Zuletzt geändert (Abgabe),Zuletzt geändert (Bewertung),Feedback als Kommentar',
       ['Teilnehmer/in51', 'Montag, 30. November 2026, 17:58'],
     ],
     [
       'Spanish',
-      [
-        'Identificador',
-        'Nombre completo',
-        'Dirección de correo',
-        'Calificación',
-        'Calificación máxima',
-        'Última modificación (entrega)',
-        'Última modificación (calificación)',
-        'Comentarios de retroalimentación',
-      ],
+      'Identificador,Nombre completo,Dirección de correo,Calificación,Calificación máxima,' +
+        'Última modificación (entrega),Última modificación (calificación),Comentarios de retroalimentación',
       ['Participante51', 'lunes, 30 de noviembre de 2026, 17:58'],
     ],
     [
       'French',
-      [
-        'Identifiant',
-        'Nom complet',
-        'Adresse de courriel',
-        'Note',
-        'Note maximale',
-        'Dernière modification (travail remis)',
-        'Dernière modification (note)',
-        'Feedback par commentaires',
-      ],
+      'Identifiant,Nom complet,Adresse de courriel,Note,Note maximale,' +
+        'Dernière modification (travail remis),Dernière modification (note),Feedback par commentaires',
       ['Participant51', 'lundi 30 novembre 2026, 17:58'],
     ],
     [
       'Brazilian Portuguese',
-      [
-        'Identificador',
-        'Nome completo',
-        'Endereço de email',
-        'Nota',
-        'Nota máxima',
-        'Última modificação (envio)',
-        'Última modificação (nota)',
-        'Comentários de feedback',
-      ],
+      'Identificador,Nome completo,Endereço de email,Nota,Nota máxima,' +
+        'Última modificação (envio),Última modificação (nota),Comentários de feedback',
       ['Participante51', 'segunda-feira, 30 de novembro de 2026 às 17:58'],
     ],
     [
       'Russian',
-      [
-        'Идентификатор',
-        'Полное имя',
-        'Адрес электронной почты',
-        'Оценка',
-        'Максимальная оценка',
-        'Последнее изменение (ответ)',
-        'Последнее изменение (оценка)',
-        'Отзыв в виде комментария',
-      ],
+      'Идентификатор,Полное имя,Адрес электронной почты,Оценка,Максимальная оценка,' +
+        'Последнее изменение (ответ),Последнее изменение (оценка),Отзыв в виде комментария',
       ['Участник51', 'понедельник, 30 ноября 2026, 17:58'],
     ],
-  ])('is parsed in %s, including its grade and feedback columns', (_, names, [identifier, time]) => {
-    const roster = read(`${names.join()}\n${identifier},Ann Ash,ann@example.org,,"20,00","${time}",-,\n`)
+  ])('is parsed in %s, including its grade and feedback columns', (_, header, [identifier, time]) => {
+    const names = header.split(',')
+    const roster = read(`${header}\n${identifier},Ann Ash,ann@example.org,,"20,00","${time}",-,\n`)
     expect(roster.students).toMatchObject([
       { name: 'Ann Ash', email: 'ann@example.org', number: '51', handedIn: Date.UTC(2026, 10, 30, 17, 58) },
     ])

@@ -9,6 +9,7 @@ import { readRoster } from '../../../../cli/class/roster/read-roster.ts'
 import { readTable } from '../../../../cli/class/roster/read-table.ts'
 import { parseRoster, type Roster, type RosterOptions } from '../../../../cli/class/roster/roster.ts'
 import { displayName, type Student } from '../../../../cli/class/roster/student.ts'
+import { expectMessages } from '../../../support/transcript.ts'
 
 const roster = (text: string, options?: RosterOptions): Roster => parseRoster(text, 'a.csv', options)
 
@@ -49,6 +50,9 @@ describe('readTable', () => {
 })
 
 describe('parsing roster rows', () => {
+  it('explains each mistake in a roster, and each row or column that it skips', () =>
+    expectMessages(import.meta.dirname, 'messages.txt', (text) => parseRoster(text, 'r.csv').remarks))
+
   it.each<[text: string, student: Partial<Student>]>([
     ['id,name\na,"Ash, Ann"', { name: 'Ann Ash' }],
     ['id,name\na,"Ash, Ann, Jr."', { name: 'Ash, Ann, Jr.' }],
@@ -66,6 +70,7 @@ describe('parsing roster rows', () => {
       'Identifier,Status,Grade,Last modified (grade)\nP 1,Late - Until: 2026-11-01 00:00,,',
       { extension: { until: Date.UTC(2026, 10, 1) } },
     ],
+    ['id;name\n007;"Bond; ""J"" "', { id: '007', name: 'Bond; "J"' }],
     ['id,name\na,Total', { name: 'Total' }],
   ])('parses the roster %j into the student record %j', (text, student) => {
     expect(roster(text).students[0]).toMatchObject(student)
