@@ -1,7 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { contentHash } from '../../../cli/class/submissions/lab-submission.ts'
 import { challengeResult } from '../../../cli/grading/challenge.ts'
@@ -11,10 +8,7 @@ import { SandboxedGrader } from '../../../cli/class/submission-grader.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { atRevision, revisionsOf } from '../../../cli/grading/lab/revisions.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
-
-let dir: string
-beforeEach(() => void (dir = mkdtempSync(join(tmpdir(), 'peerlab-challenges-'))))
-afterEach(() => rmSync(dir, { recursive: true }))
+import { createTempDir } from '../support/fakes.ts'
 
 test("a challenge file is graded with its parent lab, and isn't mistaken for another lab or a newer lab solution", async () => {
   const files = {
@@ -22,7 +16,7 @@ test("a challenge file is graded with its parent lab, and isn't mistaken for ano
     'ann/03-gossip-challenge/broadcast.ts': 'export class Broadcast {}',
     'bob/03-gossip/gossip.ts': 'export class Gossip {}',
   }
-  const { term, labSubmissions } = await planGrading(writeClass(dir, files))
+  const { term, labSubmissions } = await planGrading(writeClass(createTempDir(), files))
   const { labs } = term.settings
   const [ann, bob] = labSubmissions
   expect(labs).toEqual(['03-gossip'])

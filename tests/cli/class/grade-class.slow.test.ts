@@ -8,7 +8,6 @@ import type { ClassSettings } from '../../../cli/class/grades/class-settings.ts'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { SandboxedGrader, type SubmissionGrader } from '../../../cli/class/submission-grader.ts'
 import { mergeClasses } from '../../../cli/class/merge-classes.ts'
-import { parseLabList } from '../../../cli/class/parse-options.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { regradeClass } from '../../../cli/class/regrade-class.ts'
 import { setManualGrade } from '../../../cli/class/set-grade.ts'
@@ -157,7 +156,6 @@ describe('class grade', () => {
     await expect(plan('3', {})).rejects.toThrow('--late requires --due')
     const due = { due: '04/12/2026 10:00', dateOrder: 'month_first', timeZone: 'Asia/Tokyo' }
     expect((await plan('3', due)).term.settings.due).toBe(Date.UTC(2026, 3, 12, 1))
-    expect(parseLabList(' gossip , hello').map(({ id }) => id)).toEqual(['00-hello', '03-gossip'])
   })
 })
 
@@ -194,14 +192,21 @@ describe('class regrade', () => {
     run((context) => regradeClass(context, { folder: at('marks'), task: 'deliver', ...request }, () => grader))
 
   it('regrading prints the submissions whose status changed, and writes all submissions to a sorted CSV file', async () => {
-    storeClass('marks', {}, { 'bob deliver': 'passed', cem: 'passed', ann: 'crashed', dan: 'failed' })
+    storeClass('marks', {}, { 'bob deliver': 'passed', cem: 'passed', ann: 'crashed', '=dan': 'failed' })
     const file = at('marks', 'regrade-03-gossip-deliver.csv')
     expect((await regrade({})).out.replace(/^ +| +(?= )/gm, '').split('\n')).toEqual([
       '03-gossip/deliver: 1 of 4 submissions passed (previously 2).',
       ...['submission before after', 'ann crashed, 0 failed, 0', 'cem passed, 10 failed, 0'],
       ...[`2 results changed. For the full list, see ${file}`, 'Grades that changed:', 'cem: 10 → 0', ''],
     ])
-    expect(readFileSync(file, 'utf8').match(/-?\d+(?=\r)/g)).toEqual(['0', '0', '-10', '0'])
+    expect(readFileSync(file, 'utf8').split('\r\n')).toEqual([
+      'submission,before,points_before,after,points_after,difference',
+      "'=dan,failed,0,failed,0,0",
+      'ann,crashed,0,failed,0,0',
+      'bob deliver,passed,10,passed,10,0',
+      'cem,passed,10,failed,0,-10',
+      '',
+    ])
     expect((await regrade({})).out).toMatch(/^.*: 1 of 4 submissions passed .*\nNo results changed\./)
   })
 
@@ -257,6 +262,7 @@ describe('class merge', () => {
     expect((await merge([a], at('marks'))).refusal).toMatch(
       /^These shards have no results for 7 of 8 submissions: a, b, c, d, e and 2 more\.\n/,
     )
+    expect(existsSync(at('marks'))).toBe(false)
   })
 
   it('the merged class is saved without a shard number, and --anyway still applies to its unmatched submissions', async () => {

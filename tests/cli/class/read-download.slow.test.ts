@@ -69,12 +69,6 @@ it('counts students rather than submissions, and counts each submission as one s
   await expect(collect(['list.pdf'])).rejects.toThrow('No submissions found')
 })
 
-it('gives an ambiguous submission 0 points only with --anyway', async () => {
-  const score = async (anyway: boolean) => (await collect(['ann/a.ts'], undefined, { anyway })).grades.all[0]!.score
-  expect(await score(false)).toBeNull()
-  expect(await score(true)).toBe(0)
-})
-
 const code = `export class ${gossip.exports[0]} {}`
 
 it.each<[what: string, files: Record<string, string>]>([

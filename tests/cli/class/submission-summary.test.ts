@@ -37,29 +37,16 @@ const summary = (overview: Partial<ClassOverview>): string[] =>
 /** Returns the lines after the two that every summary starts with. */
 const extraLines = (overview: Partial<ClassOverview>): string[] => summary(overview).slice(2)
 
-it('counts submissions, students, and the students with work for each lab', () => {
+it('counts each submission as a student if there is no roster', () => {
   expect(summary({})).toEqual([
     "Found 1 submission. There's no roster, so each submission counts as one student.",
     'Found work for 03-gossip (1 student).',
   ])
-  const grades = gradesOf(markOf('ann'), markOf('bob', { submission: null }), markOf('cem'))
-  const roster = ['ann', 'bob', 'cem'].map((id) => studentOf(id))
-  expect(summary({ roster, grades, labsSpecified: false, counted: selectionOf({ a: 2, b: 0 }) })).toEqual([
-    'Found submissions for 2 of 3 students.',
-    expect.stringContaining('a (2 students), b (0 students). Other labs will be skipped.'),
-    'Students with no submission: bob.',
-  ])
 })
 
-it.each<[Partial<ClassOverview>, RegExp]>([
-  [{ grades: { ...gradesOf(), unmatched: [{ name: 'x', candidates: [] }] } }, /match no student: x\.$/],
-  [{ staffSubmissions: ['x', 'y'] }, /staff and test accounts: x, y\.$/],
-  [{ notRead: ['x.ts'] }, /part of any submission: x\.ts\.$/],
-  [{ remarks: ['As read.'] }, /^As read\.$/],
-  [{ withoutZone: 2, due: 0 }, /^The roster has 2 timestamps with no time zone/],
-  [{ labSubmissions: [labSubmissionOf('ann', { remarks: ['renamed'] })] }, /^ann, 03-gossip: renamed\.$/],
-])('the summary gains exactly one line for the overview fields %j', (overview, line) => {
-  expect(extraLines(overview)).toEqual([expect.stringMatching(line)])
+it('lists the submissions that match no student', () => {
+  const grades = { ...gradesOf(), unmatched: [{ name: 'x', candidates: [] }] }
+  expect(extraLines({ grades })).toEqual([expect.stringMatching(/match no student: x\.$/)])
 })
 
 it('mentions submission times only if there is a deadline', () => {

@@ -37,14 +37,12 @@ describe('a submission time in the roster', () => {
 
   it('a submission time made ambiguous by daylight saving time stops grading only if it affects the late penalty', async () => {
     const sheet = 'id,Timestamp\nann,2026-10-25 02:30'
-    expect((await graded(files, sheet, penalty)).scores).toEqual({ ann: 25 })
+    const { scores, account } = await graded(files, sheet, penalty)
+    expect(scores).toEqual({ ann: 25 })
+    expect(account).not.toContain('no time zone')
     await expect(graded(files, sheet, { ...penalty, due: '2026-10-25T01:00Z' })).rejects.toThrow(
       'when the clocks change',
     )
-  })
-
-  it('a submission time causes no warning about time zones if --time-zone is set', async () => {
-    expect((await graded(files, 'id,Timestamp\nann,2026-11-30 10:00', penalty)).account).not.toContain('time zone')
   })
 })
 
@@ -83,8 +81,11 @@ Participant 2,Bob Birch,"${status}","${due}",,100.00,"Wednesday, 2 December 2026
     expect(await bob(cells)).toBe(25)
   })
 
-  it('ignores an extension that the student typed into the online text', async () => {
-    expect(await bob({ text: granted })).toBe(20)
+  it.each([
+    ['text that the student typed', { text: granted }],
+    ['a status that only reports lateness', { status: 'Submitted - 1 day 18 hours late' }],
+  ])("doesn't take %s for an extension", async (_, cells) => {
+    expect(await bob(cells)).toBe(20)
   })
 
   it.each([
@@ -188,14 +189,8 @@ describe('two uploads from one student', () => {
     },
   )
 
-  it.each([
-    ['the times in their names are unreadable', unreadable],
-    ['their files have the same date', { 'ann/gossip.ts': onTime(older), 'ann final/gossip.ts': onTime(newer) }],
-  ])("a student with two uploads gets the better one's grade if %s", async (_, files) => {
-    expect((await graded(files, roster)).scores).toEqual({ 'Ann Ash': 25 })
-  })
-
-  it('two uploads from one student are resolved by naming one upload in the roster', async () => {
+  it('the better one counts if their times are unreadable, unless the roster names the other', async () => {
+    expect((await graded(unreadable, roster)).scores).toEqual({ 'Ann Ash': 25 })
     const { scores, account } = await graded(
       unreadable,
       'id,name,submission\nann,Ann Ash,81-67 - Ann Ash - 30 Xyzzy 2026 958',

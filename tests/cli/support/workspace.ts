@@ -2,16 +2,7 @@
  * The CLI resolves its workspace once, at load time. So tests that choose which labs it has, or edit them, load a
  * second copy of the CLI's modules with a workspace of their own.
  */
-import {
-  appendFileSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -79,11 +70,6 @@ export function beginWithLabs(...ids: readonly string[]): void {
     if (process.cwd().startsWith(workspace)) process.chdir(projectRoot)
     rmSync(workspace, { recursive: true, force: true })
   })
-}
-
-/** Adds a comment to a lab's main file, because an untouched starter can't have any progress. */
-export function editLab(id: string): void {
-  appendFileSync(join(workspace, 'labs', id, findManifest(id).files[0]!), '// edited\n')
 }
 
 /** Lists a directory in the workspace. */

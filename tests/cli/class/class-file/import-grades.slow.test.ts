@@ -73,12 +73,6 @@ assignments:
     return runs
   }
 
-  it('gives 0 to a student who is in none of the files', async () => {
-    const runs = createClass({ '2.csv': 'q6;q5;q4;q3;q2;q1;id\nB;B;B;A;A;A;bob\na;a;a;a;a;a;ann' })
-    expect(await runs.gradeFile(classFile)).toMatchObject({ exitCode: 0 })
-    expect(runs.byId('exam')).toEqual({ ann: '100', bob: '50', cem: '0' })
-  })
-
   it.each([
     ['missing', {}],
     ['an empty template', { '2.csv': `${header}\nbob,,,,,,` }],

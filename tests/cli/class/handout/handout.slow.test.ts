@@ -100,12 +100,20 @@ it("writes nothing if a module's protocol solves its lab, although the text diff
   expect(err).toMatch(/protocols\/relays\.ts: Relay passes[^]*--allow-solutions/)
 })
 
-it('refuses an autograder that students can read if its checks contain a solution', async () => {
-  useReleasedModule()
-  process.chdir(workspace)
-  const { code } = await runCli('export classroom50 relays --out grader').finally(() => process.chdir(projectRoot))
-  expect({ code, isWritten: existsSync(join(workspace, 'grader')) }).toEqual({ code: 1, isWritten: false })
-})
+it.each([
+  ['', { code: 1, isWritten: false }],
+  [' --allow-solutions', { code: 0, isWritten: true }],
+])(
+  'exports an autograder in which students can read a solution only if that is allowed ("%s")',
+  async (flag, result) => {
+    useReleasedModule()
+    process.chdir(workspace)
+    const { code } = await runCli(`export classroom50 relays --out grader${flag}`).finally(() =>
+      process.chdir(projectRoot),
+    )
+    expect({ code, isWritten: existsSync(join(workspace, 'grader')) }).toEqual(result)
+  },
+)
 
 it('accepts a module with a separate protocol once that protocol has markers', () => {
   useReleasedModule()
@@ -144,10 +152,3 @@ function publishingWarning(): string {
   warnAboutShownSolutions(context)
   return context.captured.err
 }
-
-it('writes an autograder whose checks contain a solution with --allow-solutions', async () => {
-  useReleasedModule()
-  process.chdir(workspace)
-  await runCli('export classroom50 relays --out grader --allow-solutions').finally(() => process.chdir(projectRoot))
-  expect(existsSync(join(workspace, 'grader'))).toBe(true)
-})

@@ -1,4 +1,4 @@
-/** Tests how autograder packages are generated and written. write-package.slow.test.ts checks their real contents. */
+/** Tests how autograder packages are generated and written. write-package.sampled.test.ts checks their real contents. */
 import { unzipSync } from 'fflate'
 import fs, { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -71,16 +71,11 @@ test('in an exported grader, only the scripts are marked as executable', () => {
   expect(textOf(packages[2]!, 'autograders/03-gossip/autograder.py')).toContain('LAB = "03-gossip"')
 })
 
-test('the Gradescope package has a grading key only if one is given, and the Classroom 50 template has the starter code', () => {
+test('the Gradescope package has no grading key unless one is given', () => {
   smallProject()
-  expect(gradescopeFiles(gossip, undefined).has('key')).toBe(false)
-  expect(textOf(gradescopeFiles(gossip, undefined), 'run_autograder')).toMatch(
-    /grade 03-gossip [^]*--format gradescope\n$/,
-  )
-  expect([...classroom50Files(gossip).keys()].filter((path) => path.startsWith('template/'))).toEqual([
-    'template/README.md',
-    'template/gossip.ts',
-  ])
+  const files = gradescopeFiles(gossip, undefined)
+  expect(files.has('key')).toBe(false)
+  expect(textOf(files, 'run_autograder')).toMatch(/grade 03-gossip [^]*--format gradescope\n$/)
 })
 
 test('a PrairieLearn question disables networking, has a stable UUID, and shows an editor and every task', () => {

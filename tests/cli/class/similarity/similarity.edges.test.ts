@@ -140,6 +140,7 @@ it("groups failure messages that differ only in numbers, and combines a submissi
   ])
   expect(kinds([failed(`property  ${'7'.repeat(300)}`)])).toEqual([`deliver: ${'7'.repeat(200)}: 0`])
   expect(kinds([{ status: 'passed' }, { status: 'passed' }])).toEqual([])
+  expect(kinds([failed('a'), failed('a')])).toEqual(['null: a: 0'])
   expect(kinds([failed('a'), failed('a'), failed('b')])).toHaveLength(3)
   expect(kinds([failed('a'), { status: 'crashed', message: 'a' }])).toHaveLength(2)
   expect(itemStatistics([])).toEqual([])

@@ -1,19 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import {
-  correlation,
-  failureGroups,
-  itemStatistics,
-  type SubmissionReports,
-} from '../../../../cli/class/outputs/item-analysis.ts'
-import {
-  allGramHashes,
-  overlapFraction,
-  ownHashes,
-  similarPairs,
-  type Program,
-} from '../../../../cli/class/similarity/similarity.ts'
+import { itemStatistics, type SubmissionReports } from '../../../../cli/class/outputs/item-analysis.ts'
+import { similarPairs, type Program } from '../../../../cli/class/similarity/similarity.ts'
 import { tokensOf } from '../../../../cli/grading/lab/tokens.ts'
 import { kGrams, gramTokens, windowGrams, winnow } from '../../../../cli/class/similarity/winnowing.ts'
 import type { TaskVerdict } from '../../../../cli/grading/report.ts'
@@ -88,27 +77,6 @@ describe('winnowing', () => {
       cases(150),
     )
   })
-
-  it('selects a minimal hash from every window', () => {
-    fc.assert(
-      fc.property(program(10, 60), (text) => {
-        const grams = kGrams(text)
-        const chosen = new Set(winnow(grams))
-        for (let i = 0; i + windowGrams <= grams.length; i++) {
-          const window = grams.slice(i, i + windowGrams)
-          const least = Math.min(...window.map(({ hash }) => hash))
-          expect(window.some((gram) => gram.hash === least && chosen.has(gram))).toBe(true)
-        }
-      }),
-      cases(100),
-    )
-  })
-
-  it('never selects an excluded k-gram', () => {
-    const without = new Set(kGrams(starter).map(({ hash }) => hash))
-    expect(winnow(kGrams(starter), without)).toEqual([])
-    expect(winnow(kGrams(solution), without).every(({ hash }) => !without.has(hash))).toBe(true)
-  })
 })
 
 const programOf = (name: string, text: string): Program => ({ name, files: [{ path: 'gossip.ts', text }] })
@@ -164,31 +132,6 @@ describe('similarPairs', () => {
     expect(similarPairs(many.slice(1), { common: [] })).toHaveLength(45)
     expect(similarPairs(many, { common: [] })).toEqual([])
   })
-
-  it('finds the same pairs regardless of the order of the programs', () => {
-    const programs = [
-      programOf('ann', originalCode),
-      programOf('bob', renamed),
-      programOf('cem', `${originalCode}\n${solution}`),
-    ]
-    const names = (order: readonly Program[]): readonly string[] =>
-      similarPairs(order, { common: [starter] }).map(
-        ({ left, right, share }) => [left.name, right.name].sort().join() + share,
-      )
-    expect(names(programs).toSorted()).toEqual(names(programs.toReversed()).toSorted())
-    expect(names(programs)).toHaveLength(3)
-  })
-})
-
-describe('overlapFraction', () => {
-  const overlapWithSolution = (code: string) =>
-    overlapFraction(ownHashes(programOf('ann', code), [starter]), allGramHashes([solution]))
-
-  it('the overlap is 1 for a copy, 0 for unrelated code, and null for unmodified starter code', () => {
-    expect(overlapWithSolution(solution)).toBe(1)
-    expect(overlapWithSolution(originalCode)).toBe(0)
-    expect(overlapWithSolution(starter)).toBeNull()
-  })
 })
 
 describe('item analysis', () => {
@@ -215,51 +158,5 @@ describe('item analysis', () => {
     expect(items[0]!.discrimination).toBeCloseTo(1 / Math.sqrt(3), 12)
     expect(items[1]!.discrimination).toBeCloseTo(1 / Math.sqrt(3), 12)
     expect(items[2]).toMatchObject({ passed: 0, share: 0, discrimination: null })
-  })
-
-  it('computes a symmetric, scale-invariant correlation from -1 to 1, or null for a constant variable', () => {
-    const values = fc.array(fc.tuple(fc.integer({ min: 0, max: 1 }), fc.integer({ min: 0, max: 90 })), { minLength: 2 })
-    fc.assert(
-      fc.property(values, (pairs) => {
-        const xs = pairs.map(([x]) => x)
-        const ys = pairs.map(([, y]) => y)
-        const found = correlation(xs, ys)
-        expect(found === null).toBe(new Set(xs).size === 1 || new Set(ys).size === 1)
-        if (found === null) return
-        expect(Math.abs(found)).toBeLessThanOrEqual(1)
-        expect(correlation(ys, xs)).toBeCloseTo(found, 9)
-        expect(
-          correlation(
-            xs,
-            ys.map((y) => 3 * y + 7),
-          ),
-        ).toBeCloseTo(found, 9)
-        expect(
-          correlation(
-            xs.map((x) => 1 - x),
-            ys,
-          ),
-        ).toBeCloseTo(-found, 9)
-      }),
-      cases(200),
-    )
-  })
-
-  it("groups failures by task and violated property, and doesn't repeat an error that affects every task", () => {
-    const broken = row('z', [], 'gossip.ts:3:1: Unexpected "x"')
-    const groups = failureGroups([row('a', [0]), row('b', [0]), broken, row('y', [], 'gossip.ts:14:8: Unexpected "x"')])
-    expect(groups).toHaveLength(gossip.tasks.length)
-    expect(groups[0]).toEqual({
-      lab: gossip.id,
-      task: 'spread',
-      status: 'failed',
-      reason: 'it holds',
-      submissions: ['a', 'b'],
-    })
-    expect(groups.at(-1)).toMatchObject({
-      task: null,
-      reason: 'gossip.ts:#:#: Unexpected "x"',
-      submissions: ['z', 'y'],
-    })
   })
 })

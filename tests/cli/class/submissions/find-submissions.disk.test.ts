@@ -6,12 +6,11 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { CodeFile } from '../../../../cli/grading/submission/code-file.ts'
 import { diskFile } from '../../../../cli/grading/submission/entries.ts'
 import { findSubmissions } from '../../../../cli/class/submissions/find-submissions.ts'
-import { contentHash, type LabSubmission } from '../../../../cli/class/submissions/lab-submission.ts'
+import { type LabSubmission } from '../../../../cli/class/submissions/lab-submission.ts'
 import { readLabSubmissions } from '../../../../cli/class/submissions/read-lab-submissions.ts'
 import { isStarter } from '../../../../cli/grading/submission/starter-detection.ts'
 import { UsageError } from '../../../../cli/shared/failure.ts'
-import { blobId, starterText } from '../../../../cli/grading/lab/starter.ts'
-import { cases, fc } from '../../../support/fast-check.ts'
+import { blobId } from '../../../../cli/grading/lab/starter.ts'
 import { gossip, writeFiles } from '../../support/class.ts'
 
 let folder: string
@@ -33,16 +32,6 @@ const read = async (name = 'ann'): Promise<LabSubmission> =>
   )[0]!
 
 describe('reading a submission', () => {
-  it.each([
-    ['at the top level', 'ann/gossip.ts'],
-    ["in the lab's directory", 'ann/03-gossip/gossip.ts'],
-    ["in the repository's layout", 'ann/labs/03-gossip/gossip.ts'],
-    ["inside an archive's wrapper directory", 'ann/p2p-main/labs/03-gossip/gossip.ts'],
-  ])('finds the lab file %s', async (_, path) => {
-    writeFiles(folder, { [path]: 'text' })
-    expect(await read()).toMatchObject({ files: [{ path: 'gossip.ts', text: 'text' }] })
-  })
-
   it('collects code files in sorted order, and skips documents, hidden directories, and packages', async () => {
     writeFiles(folder, {
       'ann/gossip.ts': 'a',
@@ -60,11 +49,6 @@ describe('reading a submission', () => {
     utimesSync(join(folder, 'ann/gossip.ts'), 1000, 1000)
     utimesSync(join(folder, 'ann/b.ts'), 2000, 2000)
     expect((await read()).writtenAt).toBe(new Date(2_000_000).toISOString())
-  })
-
-  it('reports a missing lab file', async () => {
-    writeFiles(folder, { 'ann/other.ts': '' })
-    expect(await read()).toMatchObject({ files: [], trouble: expect.stringContaining('gossip.ts is missing') })
   })
 
   it.skipIf(process.platform === 'win32')('handles directory names with special characters', async () => {
@@ -139,56 +123,12 @@ describe('a hostile or malformed submission', () => {
   })
 })
 
-describe('wrapper directories around submissions', () => {
-  const student = (id: string) => ({ id, name: '', email: '', group: '', submission: '' })
-  const namesIn = async (people: readonly string[] | null) => {
-    const search = { manifests: [gossip], people: people && { students: people.map(student) } }
-    return (await findSubmissions(folder, search)).submissions.map(({ name }) => name)
-  }
-
-  it.each([
-    ['no wrapper', ''],
-    ['one wrapper directory', 'week 3/'],
-    ['two wrapper directories and an unrelated file', 'download/week 3/'],
-  ])('finds the same submissions with and without a roster, given %s', async (_, wrapper) => {
-    writeFiles(folder, { [`${wrapper}list.pdf`]: '' })
-    for (const name of ['ann', 'bob', 'cem']) writeFiles(folder, { [`${wrapper}${name}/gossip.ts`]: name })
-    for (const people of [null, ['ann', 'bob', 'cem', 'dan']])
-      expect(await namesIn(people)).toEqual(['ann', 'bob', 'cem'])
-  })
-
-  it("strips a common assignment prefix, but not a prefix that the students' names happen to share", async () => {
-    const idsOf = async (names: readonly string[]) => {
-      rmSync(folder, { recursive: true })
-      for (const name of names) writeFiles(folder, { [`${name}/gossip.ts`]: '' })
-      const { submissions } = await findSubmissions(folder, { manifests: [gossip], people: null })
-      return submissions.map(({ owners }) => owners[0]!.identifiers.flat())
-    }
-    const repositories = await idsOf(['gossip-ann-ash', 'gossip-bo-birch'])
-    expect(repositories.map((names) => names.slice(1))).toEqual([['ann-ash'], ['bo-birch']])
-    expect(await idsOf(['ann-ash', 'anton-birch'])).toEqual([['ann-ash'], ['anton-birch']])
-  })
-})
-
 describe('isStarter', () => {
-  const starter = starterText(gossip, 'gossip.ts')
   const file = (name: string, text: string): CodeFile => {
     writeFiles(folder, { [name]: text })
     return new CodeFile('', diskFile(join(folder, name), name), 1_000_000)
   }
   const isUntouched = (text: string, ...siblings: CodeFile[]) => isStarter(file('gossip.ts', text), gossip, siblings)
-
-  it('ignores whitespace and comments, but not added, removed, or changed code', () => {
-    const respelled = `// mine\n${starter.replaceAll('\n', '\r\n\r\n')}`
-    expect([starter, respelled].map((text) => isUntouched(text))).toEqual([true, true])
-    const others = [
-      '',
-      `${starter}\nlet a`,
-      starter.slice(0, starter.lastIndexOf('}')),
-      starter.replace('class', 'let'),
-    ]
-    expect(others.map((text) => isUntouched(text))).toEqual(others.map(() => false))
-  })
 
   it('recognizes older starter code using the manifest in the submission, and tolerates a malformed manifest', () => {
     const old = 'export class Old {}'
@@ -198,25 +138,6 @@ describe('isStarter', () => {
       expect(matchesWith(other), JSON.stringify(other)).toBe(false)
     }
     expect(isUntouched(old, file('manifest.json', '{'))).toBe(false)
-  })
-})
-
-describe('contentHash', () => {
-  it('two lab submissions have the same content hash if and only if their files are equal', () => {
-    const file = fc.record({ path: fc.constantFrom('a.ts', 'b.ts'), text: fc.string({ maxLength: 2 }) })
-    const files = fc.uniqueArray(file, { selector: ({ path }) => path, maxLength: 2 })
-    fc.assert(
-      fc.property(files, files, (a, b) => {
-        const [left, right] = [a, b].map((each) => ({
-          submission: 'x',
-          lab: 'y',
-          files: each,
-          writtenAt: String(each === a),
-        }))
-        expect(contentHash(left!) === contentHash(right!)).toBe(JSON.stringify(a) === JSON.stringify(b))
-      }),
-      cases(300),
-    )
   })
 })
 

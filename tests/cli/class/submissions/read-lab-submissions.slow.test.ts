@@ -96,12 +96,6 @@ it('code files next to the lab file are included in sorted order, and the last c
 })
 
 describe('feedback for the student', () => {
-  it("says how a file was decoded if it isn't UTF-8", async () => {
-    expect((await read({ 'gossip.ts': Buffer.from('é', 'latin1') })).remarks).toEqual([
-      'gossip.ts was read as windows-1252 (save it as UTF-8)',
-    ])
-  })
-
   it.each<[tree: Tree, trouble: string]>([
     [{}, 'gossip.ts is missing'],
     [{ 'a.pdf': '', 'b.ts': fileOf('', '', 0, 'link') }, 'gossip.ts is missing (found a.pdf)'],

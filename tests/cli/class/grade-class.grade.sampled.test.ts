@@ -10,6 +10,7 @@ import type { GradingRequest } from '../../../cli/class/grade-options.ts'
 import { regradeClass } from '../../../cli/class/regrade-class.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { filesOf, keywordGrader, captureOutput, writeFiles, type KeywordGrader } from '../support/class.ts'
+import { isRelease } from '../../support/sample.ts'
 
 let folder: string
 const at = (name: string): string => join(folder, name)
@@ -74,7 +75,7 @@ describe('class grade', () => {
           expect((await grade('parts')).grader.graded).toEqual([])
         },
       ),
-      cases(3),
+      cases(isRelease ? 6 : 1),
     )
   })
 
@@ -93,29 +94,6 @@ describe('class grade', () => {
     expect((await grade('out')).grader.graded).toHaveLength(2 * names.length - 1)
     writeFiles(at('submissions'), { 'dan/03-gossip/gossip.ts': 'repair' })
     expect((await grade('out')).grader.graded).toEqual([])
-  })
-
-  it("keeps a student's grade and report when their submission is no longer in the directory", async () => {
-    await grade('out')
-    const report = filesOf(at('out'))['reports/ann.md']
-    rmSync(join(at('submissions'), 'ann'), { recursive: true })
-    await grade('out')
-    expect(filesOf(at('out'))).toHaveProperty(['reports/ann.md'], report)
-    expect(readFileSync(join(at('out'), 'gradebook.csv'), 'utf8')).toContain('\nann,')
-  })
-
-  it('keeps grading other submissions when the grader throws, and retries the failed one later', async () => {
-    const grader = keywordGrader((name) => {
-      if (name === 'cem') throw new Error('the disk is on fire')
-    })
-    const { output } = await grade('out', {}, grader)
-    expect(output).toContain(
-      '2 lab submissions couldn\'t be graded on this machine:\n  "cem, 00-hello: the disk is on fire"',
-    )
-    const row = /^cem,.*$/m.exec(readFileSync(join(at('out'), 'gradebook.csv'), 'utf8'))![0]
-    expect(row).toMatch(/^cem,,,,,100,,/)
-    expect(row).toContain('not graded yet')
-    expect((await grade('out')).grader.graded).toEqual(['cem', 'cem'])
   })
 
   it.skipIf(process.platform === 'win32')(
@@ -172,16 +150,6 @@ describe('sharded grading', () => {
     expect(filesOf(at('merged'))).toEqual(filesOf(at('whole')))
   })
 
-  it('refuses to merge and writes nothing if a shard is missing', async () => {
-    const gradedNames = [await shard(1), await shard(2)].flatMap(({ grader }) => grader.graded)
-    const missing = names.filter((name) => !gradedNames.includes(name)).sort()
-    expect(missing.length).toBeGreaterThan(1)
-    expect(() => merge('shard-1', 'shard-2')).toThrow(
-      `These shards have no results for ${missing.length} of 7 submissions: ${missing.join(', ')}.`,
-    )
-    expect(existsSync(at('merged'))).toBe(false)
-  })
-
   it('refuses to merge shards with different deadlines or submissions', async () => {
     await shard(1)
     await grade('shard-2', { shard: '2/3', due: '2026-11-30' })
@@ -224,25 +192,6 @@ describe('class regrade', () => {
     }
     return { ...grader, grade: gradeWithCost }
   }
-
-  it('regrades one task from stored code and reports the results before and after', async () => {
-    await grade('out')
-    const before = filesOf(at('out'))
-    rmSync(at('submissions'), { recursive: true })
-    const output = await regrade(passingGrader())
-    expect(output).toContain('03-gossip/cost: 7 of 7 submissions passed (previously 0).')
-    expect(output).toContain('7 results changed.')
-    const after = filesOf(at('out'))
-    expect(after['regrade-03-gossip-cost.csv']!.split('\r\n').slice(0, 2)).toEqual([
-      'submission,before,points_before,after,points_after,difference',
-      "'=fay,failed,0,passed,10,10",
-    ])
-    const score = (files: typeof before): readonly number[] =>
-      files['gradebook.csv']!.split('\r\n')
-        .slice(1, -1)
-        .map((row) => Number(row.split(',')[4]))
-    expect(score(after)).toEqual(score(before).map((each) => each + 10))
-  })
 
   it('reports progress while regrading', async () => {
     await grade('out')

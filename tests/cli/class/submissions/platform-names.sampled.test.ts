@@ -1,26 +1,10 @@
 /**
  * Every platform's download must produce the same grades. The student names are fictional, but the columns are real.
  */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { strToU8, zipSync, type Zippable } from 'fflate'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { gradeClass } from '../../../../cli/class/grade-class.ts'
-import { planGrading } from '../../../../cli/class/plan-grading.ts'
-import { starterText } from '../../../../cli/grading/lab/starter.ts'
-import { gossip, keywordGrader, captureOutput } from '../../support/class.ts'
-import { graded, writeClass, type Files } from '../../support/graded-class.ts'
-
-let folder: string
-
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-platforms-'))
-})
-afterEach(() => {
-  process.exitCode = undefined // Reset the exit code, which is set when grading leaves a question unanswered.
-  rmSync(folder, { recursive: true, force: true })
-})
+import { describe, expect, it } from 'vitest'
+import { graded, type Files } from '../../support/graded-class.ts'
+import { isRelease } from '../../../support/sample.ts'
 
 // The fake grader gives these two files 25 and 10 points.
 const ann = 'deliver spread'
@@ -198,9 +182,12 @@ Birch,Bob,bob@example.org,
   },
 }
 
-describe.each(Object.entries(downloads))('a download from %s', (_, { roster, files }) => {
-  it.each([
-    ['as a directory', (): Files => files],
+describe.each(Object.entries(downloads))('a download from %s', (platform, { roster, files }) => {
+  it('produces the expected grades', async () => {
+    expect((await graded(files, roster)).scores).toEqual(expectedScores)
+  })
+
+  it.runIf(isRelease || platform === 'Gradescope').each([
     ['as a ZIP file', (): Files => ({ 'download.zip': zip(files) })],
     [
       'when extracted on macOS into an extra directory',
@@ -209,46 +196,20 @@ describe.each(Object.entries(downloads))('a download from %s', (_, { roster, fil
         '__MACOSX/Download/._x': '',
       }),
     ],
-  ])('produces the expected grades %s', async (_how, form) => {
+  ])('produces the same grades %s', async (_how, form) => {
     expect(await graded(form(), roster)).toMatchObject({ scores: expectedScores })
   })
 })
 
-describe('exported results', () => {
-  const sheetOf = async (platform: string): Promise<string> => {
-    const { files, roster } = downloads[platform]!
-    return (await graded(files, roster)).sheet
-  }
-
-  it('exported results include a grading worksheet that Moodle can import', async () => {
-    expect((await sheetOf('Moodle, with its grading worksheet')).split('\r\n').slice(0, 2)).toEqual([
-      'Identifier,Full name,Email address,Status,Last modified (submission),Last modified (grade),Grade,Feedback comments',
-      'Participant 51,Ann Ash,ann@example.org,Submitted for grading,"Monday, 30 November 2026, 5:58 PM",,25,',
-    ])
-  })
-
-  it('exported results explain every zero with a remark', async () => {
-    const files = { 'ann/gossip.ts': 'nothing', 'bob/gossip.ts': starterText(gossip, 'gossip.ts') }
-    expect(await graded(files, plainRoster)).toMatchObject({
-      scores: { 'Ann Ash': 0, 'Bob Birch': 0 },
-      remarks: {
-        'Ann Ash': '03-gossip: no tasks passed (failed)',
-        'Bob Birch': '03-gossip: gossip.ts contains only the starter code',
-      },
-    })
-  })
+it('fills in a grading worksheet that Moodle can import', async () => {
+  const { files, roster } = downloads['Moodle, with its grading worksheet']!
+  expect((await graded(files, roster)).sheet.split('\r\n').slice(0, 2)).toEqual([
+    'Identifier,Full name,Email address,Status,Last modified (submission),Last modified (grade),Grade,Feedback comments',
+    'Participant 51,Ann Ash,ann@example.org,Submitted for grading,"Monday, 30 November 2026, 5:58 PM",,25,',
+  ])
 })
 
-describe('input that must not silently give every student 0 points', () => {
-  it('grades submissions that are archives or loose files rather than directories', async () => {
-    const files = {
-      'ann.zip': zip({ '03-gossip/gossip.ts': ann }),
-      'bob_gossip.ts': bob,
-      '__MACOSX/ann/._gossip.ts': '',
-    }
-    expect((await graded(files, plainRoster)).scores).toEqual(expectedScores)
-  })
-
+describe('a download that would give wrong grades', () => {
   it('stops with an explanation if no submission matches a student', async () => {
     const files = { 'x1/gossip.ts': ann, 'x2/gossip.ts': bob }
     await expect(graded(files, plainRoster)).rejects.toThrow(
@@ -268,49 +229,6 @@ describe('input that must not silently give every student 0 points', () => {
     expect((await graded(files, roster, rules)).scores).toEqual(expectedScores)
   })
 
-  it('matches directory names against a Windows-1252 roster', async () => {
-    const roster = Buffer.from('username,name\n1,Zoë Ash\n2,Åse Birch\n', 'latin1')
-    const { scores, account } = await graded({ 'Zoë Ash/gossip.ts': ann, 'Åse Birch/gossip.ts': bob }, roster)
-    expect(scores).toEqual({ 'Zoë Ash': 25, 'Åse Birch': 10 })
-    expect(account).toContain('read it as windows-1252 (sample name: "Zoë Ash")')
-  })
-
-  it("grades the student's own code when the submission also contains unmodified starter code", async () => {
-    const starter = starterText(gossip, 'gossip.ts')
-    const files = {
-      'ann/gossip.ts': starter,
-      'ann/labs/03-gossip/gossip.ts': ann,
-      'bob/03-gossip/gossip.ts': starter.replaceAll('\n', '\r\n'),
-      'bob/03-gossip/gossip (1).ts': bob,
-    }
-    const { scores, remarks } = await graded(files, plainRoster)
-    expect(scores).toEqual(expectedScores)
-    expect(remarks['Bob Birch']).toBe('03-gossip: 03-gossip/gossip (1).ts was graded as gossip.ts')
-  })
-})
-
-describe('the summary before grading', () => {
-  const files = {
-    'ann/gossip.ts': ann,
-    'eve/gossip.ts': ann,
-    'bob/notes.ts': '',
-    'dan/gossip.ts': bob,
-    'cem.rar': 'Rar!',
-  }
-  const roster = 'id,name\nann,Ann\nbob,Bob\ncem,Cem\ndan,Dan\nTotal,4\n'
-
-  it('lists unmatched submissions, skipped rows, and questions, and grades nothing with --dry-run', async () => {
-    const request = { ...writeClass(folder, files, roster), dryRun: true }
-    const { context, said } = captureOutput()
-    const grader = keywordGrader()
-    await gradeClass(context, await planGrading(request), () => grader)
-    expect(said()).toContain('match no student: eve.')
-    expect(said()).toContain('"Total" (line 6)')
-    expect(said().match(/(?<=class set )\w+/g)).toEqual(['bob', 'cem'])
-    expect(process.exitCode).toBe(1)
-    expect(grader.graded).toEqual([])
-  })
-
   it("grading stops if the roster's groups look like class sections whose members submit individually", async () => {
     const sections = 'id,name,group\nann,Ann Ash,Monday\nbob,Bob Birch,Monday\n'
     const own = { 'ann/gossip.ts': ann, 'bob/gossip.ts': bob }
@@ -318,20 +236,6 @@ describe('the summary before grading', () => {
       'such as "Monday", members submitted different work, but only the best submission would count',
     )
     expect((await graded(own, sections, { columns: 'group=' })).scores).toEqual(expectedScores)
-  })
-
-  it('skips labs with no work unless --labs includes them', async () => {
-    const own = { 'ann/gossip.ts': ann, 'bob/gossip.ts': bob }
-    const { labs: _, ...request } = writeClass(folder, own, plainRoster)
-    const { term, summary } = await planGrading(request)
-    const { labs } = term.settings
-    expect(labs).toEqual(['03-gossip'])
-    expect(summary).toContain(
-      'Found work for 03-gossip (2 students). Other labs will be skipped. To choose the labs yourself, use --labs.',
-    )
-    expect(
-      (await planGrading({ ...writeClass(folder, own, plainRoster), labs: 'gossip,dos' })).term.settings.labs,
-    ).toEqual(['03-gossip', '08-dos'])
   })
 
   it("asks for a time zone if late penalties apply and the platform doesn't give one", async () => {

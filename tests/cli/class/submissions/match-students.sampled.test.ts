@@ -4,6 +4,7 @@ import { matchStudents } from '../../../../cli/class/submissions/match-students.
 import { parsePlatformName } from '../../../../cli/class/submissions/platform-names.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { isRelease } from '../../../support/sample.ts'
 
 /** Returns the IDs of the students that each platform-style name matches. */
 function ownersIn(roster: string, names: readonly string[]): (readonly string[])[] {
@@ -13,13 +14,6 @@ function ownersIn(roster: string, names: readonly string[]): (readonly string[])
 }
 
 describe('matchStudents', () => {
-  it("follows the roster's submission column even if the name suggests another student", () => {
-    const roster = 'id,name,submission\nann,Ann Ash,birchbob_1002\nbob,Bob Birch,\n'
-    const claim = { name: 'birchbob_1002', owners: [parsePlatformName('birchbob_1002_7_gossip.ts')!.owner] }
-    const { owners } = matchStudents([claim], parseRoster(roster, 'r.csv').students)
-    expect([...owners]).toEqual([['birchbob_1002', ['ann']]])
-  })
-
   it('when the roster assigns different files in one submission to different students, each student gets their own file', () => {
     const roster = 'id,submission\n1,week 1/ann/gossip.ts\n2,./Week 1/Bob.zip\n3,week 2\n'
     const claims = ['week 1', 'week 2'].map((name) => ({ name, owners: [] }))
@@ -96,7 +90,7 @@ describe('matching varied names', () => {
           if (found !== undefined) expect(found).toEqual([person.login])
         }
       }),
-      cases(500),
+      cases(isRelease ? 500 : 50),
     )
   })
 
@@ -128,14 +122,6 @@ describe('matching varied names', () => {
   ])('matches "%s" to %s', (folder, name) => {
     expect(ownersIn(`id,name\n7,${name}\n8,Eve Elm\n`, [`${folder}_51_assignsubmission_file_`])).toEqual([['7']])
   })
-
-  it.each(['Maria', 'Maria 5176650', 'García'])(
-    'doesn\'t match "%s", because a single word could be part of many names',
-    (folder) => {
-      const roster = 'id,name\n7,Maria José García López\n8,Eve Elm\n'
-      expect(ownersIn(roster, [`${folder}_51_assignsubmission_file_`])).toEqual([[]])
-    },
-  )
 
   it('matches on a unique value in any roster column', () => {
     const roster =

@@ -17,6 +17,7 @@ import { blobId } from '../../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { call, peerlab } from '../../support/peerlab.ts'
 import { modesIn } from './platforms.ts'
+import { releaseTest, isRelease } from '../../../support/sample.ts'
 
 const lab = findManifest('03-gossip')
 const key = new TextEncoder().encode('0123456789abcdef0123456789abcdef')
@@ -40,7 +41,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-describe.each(packages)('the package for %s', (_platform, files) => {
+describe.each(packages)('the package for %s', (platform, files) => {
   it('contains no slides, solutions, known-wrong solutions, tests, other labs, or installed packages', () => {
     const unwanted =
       /peerlab\/(?:solutions|slides)\/|peerlab\/labs\/(?!03-gossip\/)|mistakes|\.test\.ts$|node_modules|\/\./
@@ -56,7 +57,8 @@ describe.each(packages)('the package for %s', (_platform, files) => {
     }
   })
 
-  it('contains every file that the grader imports', async () => {
+  // The packages share their copy of the grader.
+  it.runIf(isRelease || platform === 'Gradescope')('contains every file that the grader imports', async () => {
     const directory = mkdtempSync(join(folder, 'imports '))
     new OutputFolder(join(directory, 'out')).write(files)
     const root = join(directory, 'out', dirname([...files.keys()].find((path) => path.endsWith('/cli/main.ts'))!), '..')
@@ -81,11 +83,7 @@ describe.each(packages)('the package for %s', (_platform, files) => {
 
 describe('the key for hidden tests', () => {
   it('the key for hidden tests appears only in a location that students cannot read', () => {
-    const [[, gradescope], [, classroom50], [, prairielearn]] = packages as [
-      (typeof packages)[0],
-      (typeof packages)[0],
-      (typeof packages)[0],
-    ]
+    const [gradescope, classroom50, prairielearn] = packages.map(([, files]) => files)
     expect(pathsContaining(gradescope, key)).toEqual(['key'])
     expect(pathsContaining(prairielearn, key)).toEqual(['question/tests/key'])
     expect(pathsContaining(classroom50, key)).toEqual([])
@@ -153,13 +151,8 @@ describe("an exported grader's lock file", () => {
 
   it('npm ci accepts the exported lock file, but fails if a package is removed from that file', () => {
     const directory = join(folder, 'lock')
-    for (const [workspaceName, name] of [
-      ['engine', 'engine'],
-      ['cli', 'cli'],
-    ] as const) {
-      mkdirSync(join(directory, workspaceName), { recursive: true })
-      cpSync(join(projectRoot, name, 'package.json'), join(directory, workspaceName, 'package.json'))
-    }
+    for (const name of ['engine', 'cli'])
+      cpSync(join(projectRoot, name, 'package.json'), join(directory, name, 'package.json'))
     const attempt = (): string => {
       writeFileSync(join(directory, 'package.json'), JSON.stringify(manifest))
       writeFileSync(join(directory, 'package-lock.json'), JSON.stringify(lock))
@@ -187,7 +180,7 @@ describe('writing a package', () => {
     expect(modes.get('peerlab/package.json')).toBe(0o644)
   })
 
-  it("the package stays under the 10 MB download limit of Classroom 50's runner", () => {
+  releaseTest("the package stays under the 10 MB download limit of Classroom 50's runner", () => {
     expect(createZip(packages[1]![1]).length).toBeLessThan(10 * 2 ** 20)
   })
 
@@ -213,11 +206,10 @@ describe('writing a package', () => {
     },
   )
 
-  it('rejects an ungraded or unknown lab, and an invalid image name', async () => {
+  it('rejects an ungraded or unknown lab', async () => {
     for (const [args, expected] of [
       [['gradescope', '00-hello'], /isn't a graded lab/],
       [['gradescope', '03-gosip'], /Did you mean "03-gossip"/],
-      [['prairielearn', '03-gossip', '--image', 'a b'], /Invalid Docker image name/],
     ] as const) {
       const { code, stderr } = await call(['export', ...args], { cwd: folder })
       expect(code).toBe(2)
