@@ -15,9 +15,7 @@ declare module 'vitest' {
   }
 }
 
-let close: (() => void) | undefined
-
-export async function setup({ provide }: TestProject): Promise<void> {
+export async function setup({ provide }: TestProject): Promise<() => void> {
   const folder = decksFolder()
   let built: Promise<unknown> | undefined
   const { url, server } = await serveStatic(folder, '/a/path/', {
@@ -26,15 +24,8 @@ export async function setup({ provide }: TestProject): Promise<void> {
       await (built ??= builtPhonePage(createContext([])).then(() => builtDecks(createContext([]))))
     },
   })
-  close = () => {
-    server.close()
-    server.closeAllConnections()
-  }
   provide('siteUrl', url)
   provide('siteFolder', folder)
   provide('phoneFolder', phoneFolder())
-}
-
-export function teardown(): void {
-  close?.()
+  return () => server.close().closeAllConnections()
 }

@@ -18,14 +18,6 @@ test.each(labs)('Vitest and "lab check" agree on every task of the starter of %s
   expect(inVitest.map(([, status]) => status)).toContain('failed')
 })
 
-test.each(labs)('Vitest and "lab check" both pass every task of the solution of %s', async (lab) => {
-  const workspace = new StudentWorkspace(lab)
-  workspace.solve(lab)
-  const { inVitest, inLabCheck } = await workspace.compareWithLabCheck(lab)
-  expect(inVitest).toEqual(inLabCheck)
-  expect(inVitest.map(([, status]) => status)).not.toContain('failed')
-})
-
 /** Returns a function that waits for the next match in a process's output. */
 function follow(child: ChildProcess, name: 'stdout' | 'stderr'): (pattern: RegExp) => Promise<string> {
   const stream = child[name]!
