@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
-import { afterAll, expect } from 'vitest'
+import { afterAll, expect, inject } from 'vitest'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { isUntouchedLab } from '../../../course/labs/untouched.ts'
@@ -53,7 +53,7 @@ export function scratchSpace() {
 
 /** Runs `npm pack` into an empty directory, and returns the tarball's path. */
 export function packPeerlab(folder: string): string {
-  run(projectRoot, 'npm', 'pack', '--silent', '--pack-destination', folder)
+  withPackLock(() => run(projectRoot, 'npm', 'pack', '--silent', '--pack-destination', folder))
   const [file, ...others] = readdirSync(folder)
   expect(others).toEqual([])
   return join(folder, file!)
@@ -61,5 +61,18 @@ export function packPeerlab(folder: string): string {
 
 /** Runs one of the scripts that pack the smaller packages. */
 export function packWith(script: string, folder: string): void {
-  execFileSync(process.execPath, [join(projectRoot, 'cli', 'setup', 'packaging', script), folder])
+  withPackLock(() => execFileSync(process.execPath, [join(projectRoot, 'cli', 'setup', 'packaging', script), folder]))
+}
+
+/** Packing rewrites the clone's build output, so two test files must not pack at once. */
+function withPackLock(pack: () => unknown): void {
+  const lock = `${inject('starterWorkspace')}-pack.lock`
+  // mkdirSync returns undefined if the directory already exists.
+  while (mkdirSync(lock, { recursive: true }) === undefined)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500)
+  try {
+    pack()
+  } finally {
+    rmSync(lock, { recursive: true })
+  }
 }
