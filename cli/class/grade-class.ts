@@ -40,7 +40,7 @@ export async function gradeClass(
 ): Promise<void> {
   const { term } = plan
   const { settings } = term
-  const names = settings.submissions.filter((_, i) => isInShard(plan.shard, i))
+  const names = new Set(settings.submissions.filter((_, i) => isInShard(plan.shard, i)))
   const questionOptions = { folder: plan.out, anyway: settings.anyway === true, term }
   checkShard(plan)
   for (const line of plan.summary) (plan.dryRun ? context.out : context.err).line(line)
@@ -48,15 +48,14 @@ export async function gradeClass(
   if (plan.warning !== undefined) throw plan.warning
   // A dry run has no points, so there's nothing to review yet.
   if (plan.dryRun) return printOpenQuestions(context.out, combineGrades(term, plan.provisional), questionOptions)
-  printPlan(context, plan, names.length)
+  printPlan(context, plan, names.size)
   const activity = 'while this one was reading the submissions'
   const { state, stop, takeoverNotice, close } = lockResults(plan.out, plan.earlier, activity)
   try {
     if (takeoverNotice !== undefined) context.err.line(takeoverNotice)
-    const inShard = new Set(names)
-    const labSubmissions = plan.labSubmissions.filter((work) => inShard.has(uploadName(work)))
-    const otherShardsWork = new Set(plan.labSubmissions.filter((work) => !inShard.has(uploadName(work))))
-    state.store({ ...term, labSubmissions: term.labSubmissions.filter((each) => !otherShardsWork.has(each)) })
+    const otherShardsWork = new Set(plan.labSubmissions.filter((work) => !names.has(uploadName(work))))
+    const labSubmissions = plan.labSubmissions.filter((work) => !otherShardsWork.has(work))
+    state.store({ ...term, labSubmissions: term.labSubmissions.filter((work) => !otherShardsWork.has(work)) })
     const graded = await gradePending(context, plan, state, { labSubmissions, createGrader, stop })
     const isWholeClass = stop.reason === undefined && plan.shard.count === 1
     const examNotes = isWholeClass ? await holdExams(context, plan, state, stop.signal) : []

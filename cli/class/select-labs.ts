@@ -10,6 +10,14 @@ export interface LabSelection {
   readonly unclear: readonly string[]
 }
 
+interface SelectOptions {
+  readonly requested: readonly Manifest[]
+  /** Whether the instructor chose the labs with --labs. */
+  readonly labsSpecified: boolean
+  /** Labs that were graded in the previous run, which the instructor doesn't need to confirm again. */
+  readonly settled?: readonly string[]
+}
+
 /**
  * Selects the labs given with --labs, or else every lab that has work. Unmodified starter code isn't work, so
  * submitting the whole repository doesn't add labs. We flag a lab that at most half of the students worked on, because
@@ -17,17 +25,7 @@ export interface LabSelection {
  */
 export function selectLabs(
   labSubmissions: readonly LabSubmission[],
-  {
-    requested,
-    labsSpecified,
-    settled = [],
-  }: {
-    readonly requested: readonly Manifest[]
-    /** Whether the instructor chose the labs with --labs. */
-    readonly labsSpecified: boolean
-    /** Labs that were graded in the previous run, which the instructor doesn't need to confirm again. */
-    readonly settled?: readonly string[]
-  },
+  { requested, labsSpecified, settled = [] }: SelectOptions,
 ): LabSelection {
   const work = labSubmissions.filter(({ missing }) => missing === undefined)
   const countStudents = (labWork: readonly LabSubmission[]): number =>

@@ -37,11 +37,7 @@ export function writeOutputs(
   const { history } = stored
   const previous = new Map(history.students)
   const platform = new PlatformExport(previous, replaceLabs)
-  const final = finalGrades(
-    stored,
-    reportFinder(stored, (digest) => state.result(digest)),
-    platform,
-  )
+  const final = finalGrades(stored, reportFinder(stored, state), platform)
   const legacyNotes = keepLegacyExams(out)
   const directory = new OwnedFiles(out, history.fileHashes)
   const files = new Map([...renderReports(out, stored, final), ...platform.files])
@@ -54,24 +50,14 @@ export function writeOutputs(
   for (const [path, content] of [...files, ...(extraFiles ?? [])]) directory.write(path, content)
   const { letters } = final.term.rules
   const otherScales = history.letterScales?.filter((scale) => !isDeepStrictEqual(scale, letters)) ?? []
-  state.storeHistory({
-    ...history,
-    letterScales: letters.length === 0 ? otherScales : [...otherScales, letters],
-    written: [...files.keys()],
-    fileHashes: directory.hashes,
-    students: final.rows.map((row) => {
-      const { id } = row.student
-      return [
-        id,
-        {
-          ...previous.get(id),
-          ...scoresOf(row),
-          ...findDecreases(row, previous.get(id)),
-          ...platform.record(id),
-        },
-      ]
-    }),
+  const letterScales = letters.length === 0 ? otherScales : [...otherScales, letters]
+  const students = final.rows.map((row) => {
+    const { id } = row.student
+    const before = previous.get(id)
+    return [id, { ...before, ...scoresOf(row), ...findDecreases(row, before), ...platform.record(id) }] as const
   })
+  const outputs = { written: [...files.keys()], fileHashes: directory.hashes }
+  state.storeRecords({ ...stored, history: { ...history, ...outputs, letterScales, students } })
   const changes = gradeChanges(previous, final.rows, final.term.hasTermGrade ? newlyGraded(previous, final.rows) : [])
   const inputNotes = inputs.map(
     (path) => `Didn't write ${path}, because your own file is there. Move it, update the class file, and grade again.`,

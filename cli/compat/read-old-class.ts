@@ -4,12 +4,14 @@ import type { SavedOptions } from '../class/grade-options.ts'
 import type { ClassSettings } from '../class/grades/class-settings.ts'
 import { formatLateRule } from '../class/grades/late-rule.ts'
 import { findOwnership } from '../class/grades/ownership.ts'
-import type { ManualGrade } from '../class/grades/student-grade.ts'
+import type { ManualGrade, StudentGrade } from '../class/grades/student-grade.ts'
 import { scoresOf } from '../class/history/grade-changes.ts'
 import { emptyHistory, type ClassHistory } from '../class/history/history.ts'
-import { legacyExports } from '../class/history/platform-grades.ts'
+import { latestManualGrades } from '../class/history/follow-students.ts'
+import { matchRosters } from '../class/history/match-rosters.ts'
+import { gradeCells, isStatusText, type ExportRecord } from '../class/history/platform-grades.ts'
 import { classWideSheet } from '../class/roster/assignment-roster.ts'
-import type { Student } from '../class/roster/student.ts'
+import { listStudents, studentWithId, type Student } from '../class/roster/student.ts'
 import { hashUpload, toOwner, uploadName, workKey, type LabSubmission } from '../class/submissions/lab-submission.ts'
 import { withTimes } from '../class/submissions/submission-times.ts'
 import {
@@ -82,20 +84,22 @@ export function readOldClass(database: DatabaseSync): OldClass {
     const origin = (assignment?.origins ?? origins).findLast(({ submission }) => submission === uploadName(each))
     const { download, returnTo, owners = [] } = origin ?? {}
     const upload = hash === undefined ? {} : describeUpload(uploads.get(hash)!, assignment?.settings.labs ?? [])
-    return { ...each, download, returnTo, owners: owners.map(toOwner), upload, digest: digests.get(workKey(each)) }
+    const digest = digests.get(workKey(each))
+    // We don't know which of it the last run's downloads still had.
+    return { ...each, download, returnTo, owners: owners.map(toOwner), upload, digest, isArchived: true }
   })
   const term = withScales({
     settings: migrateSettings(oldSettings),
     assignments:
       oldAssignments?.map(({ origins: _origins, ...each }) => each) ?? reconstructAssignments(oldSettings, work),
     labSubmissions: oldAssignments === undefined ? withTimes(work, oldSettings) : work,
-    manualGrades: readJson<ManualGrade>(database, 'set_marks'),
+    manualGrades: withCurrentIds(readJson<ManualGrade>(database, 'set_marks'), oldSettings),
     history: { ...history, written },
   })
   if (oldHistory !== undefined || written.length === 0) return { term, results }
   // Early releases kept no history, but we can recompute the gradebooks that they last wrote.
-  const students = gradeLabs(term, (digest = '') => results.get(digest)).all.map(
-    (grade) => [grade.student.id, { ...scoresOf(grade), ...legacyExports(term.settings.sheet, grade) }] as const,
+  const students = gradeLabs(term, { result: (digest = '') => results.get(digest) }).all.map(
+    (grade) => [grade.student.id, { ...scoresOf(grade), ...reconstructExports(term.settings, grade) }] as const,
   )
   return { term: { ...term, history: { ...term.history, students } }, results }
 }
@@ -174,6 +178,14 @@ function reconstructOrigins(settings: ClassSettings): Origin[] {
   }))
 }
 
+/** The releases without a history overwrote everything on the platform except statuses. */
+function reconstructExports({ sheet }: ClassSettings, studentGrade: StudentGrade): ExportRecord {
+  const exported = (sheet === undefined ? [] : gradeCells(sheet, studentGrade))
+    .filter(({ entry, grade }) => grade !== undefined && !isStatusText(entry))
+    .map(({ target, grade }) => ({ column: target.column.name, labs: target.labs, values: [String(grade)] }))
+  return { exported, comments: [] }
+}
+
 /** Each deadline of a release without assignments becomes one. */
 function reconstructAssignments(settings: OldSettings, work: readonly LabSubmission[]): LabAssignment[] {
   const { otherDeadlines = [] } = settings
@@ -200,6 +212,16 @@ function withDeadline({ sheet, ...settings }: ClassSettings, { due, late, extend
   })
   const shared = classWideSheet(sheet)
   return { ...settings, due, late, roster: roster ?? null, unsure: [], ...(shared && { sheet: shared }) }
+}
+
+/** Early releases left manual grades under IDs that the roster no longer used. */
+function withCurrentIds(grades: readonly ManualGrade[], settings: ClassSettings): ManualGrade[] {
+  const students = listStudents(settings)
+  const orphans = [...new Set(grades.map(({ student }) => student))].filter(
+    (id) => !students.some((each) => each.id === id),
+  )
+  const newIds = new Map([...matchRosters(orphans.map(studentWithId), students)].map(([a, b]) => [a.id, b.id]))
+  return latestManualGrades(grades.map((grade) => ({ ...grade, student: newIds.get(grade.student) ?? grade.student })))
 }
 
 /** A manual grade had no scale, so it takes the one that its assignment was last graded on. */

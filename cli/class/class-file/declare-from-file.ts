@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { basename, dirname, relative, resolve } from 'node:path'
+import { dirname, relative, resolve } from 'node:path'
 import { readKey } from '../../grading/key.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
@@ -14,7 +14,8 @@ import { readDownload, type ReadDownload } from '../read-download.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import type { Roster } from '../roster/roster.ts'
 import type { Student } from '../roster/student.ts'
-import { labAssignments, scoredAssignments } from '../term/assignment.ts'
+import type { LabSubmission } from '../submissions/lab-submission.ts'
+import { labAssignments, scoredAssignments, type LabAssignment } from '../term/assignment.ts'
 import { listSources, type AssignmentBase, type Score, type ScoredAssignment } from '../term/scored-assignment.ts'
 import type { DeclaredDownload, DeclaredLabs, GradingDeclaration, RunInputs } from '../term/declaration.ts'
 import { findChangedInputs, type Reading } from './changed-inputs.ts'
@@ -82,7 +83,7 @@ class DeclarationReader {
     let readings: readonly Reading[] | undefined
     this.#rosters.holdHandovers(this.#run.earlier, ({ id }, before) => {
       readings ??= this.#readInputs()
-      return readings.flatMap((reading) => findChangedInputs(reading, id, before, basename(this.#file.path)))
+      return readings.flatMap((reading) => findChangedInputs(reading, id, before, this.#file.path))
     })
   }
 
@@ -95,57 +96,52 @@ class DeclarationReader {
         return { entry, assignment, scores: this.#readAs(entry, assignment) }
       }
       const existing = entry.submissions.filter(({ path }) => existsSync(path))
-      const rosters =
-        existing.length > 0 ? this.#rosters.forDownloads(entry, existing) : [this.#rosters.forAssignment(entry)]
-      const students = rosters.map((roster) => roster.students)
+      const students = this.#rosters.forDownloads(entry, existing).map((roster) => roster.students)
       return { entry, assignment: this.#describeLabs(entry, students.at(-1)!), rosters: students }
     })
   }
 
-  #describeLabs(entry: LabsEntry, students: readonly Student[]): Omit<DeclaredLabs, 'settings' | 'downloads'> {
-    const stored = labAssignments(this.#run.earlier).find(({ labs }) => labs.some((lab) => entry.labs.includes(lab)))
-    return {
-      ...describeEntry(entry, students, this.#rosters.remembered),
-      kind: entry.kind,
-      heldInputs: stored?.heldInputs,
-    }
+  #describeLabs(entry: LabsEntry, students: readonly Student[]): AssignmentBase {
+    const { heldInputs } = this.#findStored(entry) ?? {}
+    return { ...describeEntry(entry, students, this.#rosters.remembered), heldInputs }
+  }
+
+  #findStored(entry: LabsEntry): LabAssignment | undefined {
+    return labAssignments(this.#run.earlier).find(({ labs }) => labs.some((lab) => entry.labs.includes(lab)))
   }
 
   async #readLabs(entry: LabsEntry): Promise<DeclaredLabs> {
+    const { earlier, anyway } = this.#run
     const existing = entry.submissions.filter(({ path }) => existsSync(path))
     const rosters = this.#rosters.forDownloads(entry, existing)
-    const roster = rosters.at(-1) ?? this.#rosters.forAssignment(entry)
-    const common = this.#describeLabs(entry, roster.students)
-    const downloads: ReadDownload[] = []
+    const { students, sheet = existing.length > 0 ? undefined : this.#findStored(entry)?.settings.sheet } =
+      rosters.at(-1)!
+    const described = this.#describeLabs(entry, students)
+    const downloads: (readonly LabSubmission[])[] = []
     for (const [i, reference] of existing.entries())
-      downloads.push(await this.#readDownload(entry, reference, rosters[i]!))
+      downloads.push((await this.#readDownload(entry, reference, rosters[i]!)).labSubmissions)
 
-    const { earlier } = this.#run
     const hasStoredWork = earlier?.labSubmissions.some(({ lab }) => entry.labs.includes(lab)) === true
     for (const reference of entry.submissions.filter((each) => !existing.includes(each))) {
       if (hasStoredWork && downloads.length === 0)
         throw missingFileError(reference, 'Correct the path, or remove it to use the work that Peerlab has stored.')
       this.#noteMissing(entry, reference)
     }
-    if (downloads.length > 0)
-      return {
-        ...common,
-        settings: downloads.at(-1)!.settings,
-        downloads: downloads.map((each) => each.labSubmissions),
-      }
     if (!hasStoredWork && entry.submissions.length === 0)
       this.#remarks.push(`${entry.name}: It has no "submissions" yet.`)
-    const stored = labAssignments(earlier).find(({ labs }) => labs.some((lab) => entry.labs.includes(lab)))
-    const sheet = roster.sheet ?? stored?.settings.sheet
     const settings = {
-      labs: hasStoredWork ? entry.labs : [],
-      roster: roster.students,
+      labs: hasStoredWork || downloads.length > 0 ? entry.labs : [],
+      roster: students,
       due: entry.due,
       late: entry.late,
-      anyway: entry.anyway || this.#run.anyway,
       ...(sheet && { sheet }),
+      ...((entry.anyway || anyway) && { anyway: true }),
     }
-    return { ...common, settings, downloads: [] }
+    // Only a download that the last class file listed, and that still exists, has been replaced on purpose.
+    const canUnlist = earlier?.settings.classFile !== undefined && downloads.length > 0
+    const isUnlisted = ({ download = '', isArchived }: LabSubmission): boolean =>
+      canUnlist && !isArchived && existsSync(download) && !existing.some(({ path }) => path === download)
+    return { ...described, kind: entry.kind, settings, downloads, isUnlisted }
   }
 
   async #readDownload(entry: LabsEntry, { path, source }: FileReference, roster: Roster): Promise<ReadDownload> {

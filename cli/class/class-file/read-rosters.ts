@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs'
 import { readManifests } from '../../grading/lab/manifest.ts'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
-import type { StoredClass } from '../history/history.ts'
 import { holdHandovers, identifyStudents } from '../history/identify-students.ts'
 import { classWideSheet, overlayRoster } from '../roster/assignment-roster.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
@@ -10,6 +9,7 @@ import { formatOf } from '../roster/platform-sheets.ts'
 import { readRoster } from '../roster/read-roster.ts'
 import type { Roster, RosterOptions } from '../roster/roster.ts'
 import { studentDeadline, displayName, type Student } from '../roster/student.ts'
+import type { StoredTerm } from '../term/assignment.ts'
 import { requireStudents } from './find-students.ts'
 import type { ClassFile, Entry, LabsEntry } from './read-class-file.ts'
 import { readExtension, withLine, type Entries, type FileReference } from './values.ts'
@@ -27,7 +27,7 @@ export class ClassRosters {
   /** The titles of the platform's columns that have held a grade other than a lab's. */
   readonly #otherColumns: ReadonlySet<string>
 
-  constructor(file: ClassFile, earlier: StoredClass | undefined) {
+  constructor(file: ClassFile, earlier: StoredTerm | undefined) {
     this.#file = file
     this.#otherColumns = findOtherColumns(earlier)
     const former = earlier?.history.formerStudents.map(({ student }) => student).reverse() ?? []
@@ -50,18 +50,14 @@ export class ClassRosters {
   }
 
   /** Applies {@link holdHandovers} to the class's students. */
-  holdHandovers(earlier: StoredClass | undefined, findChanges: Parameters<typeof holdHandovers>[2]): void {
+  holdHandovers(earlier: StoredTerm | undefined, findChanges: Parameters<typeof holdHandovers>[2]): void {
     this.#shared = { ...this.#shared, students: holdHandovers(earlier, this.students, findChanges) }
-  }
-
-  /** Returns the class's roster with an assignment's groups and extensions. */
-  forAssignment(entry: LabsEntry): Roster {
-    return this.#withEntry(this.#shared, entry)
   }
 
   /**
    * Returns the roster for each of these downloads of an assignment. Each one builds on the one before, so that a
-   * roster of only the students who resubmitted doesn't drop anybody's group or extension.
+   * roster of only the students who resubmitted doesn't drop anybody's group or extension. Without a download, it returns
+   * the class's roster with the assignment's groups and extensions.
    */
   forDownloads(entry: LabsEntry, downloads: readonly FileReference[]): Roster[] {
     const rosters: Roster[] = []
@@ -72,7 +68,7 @@ export class ClassRosters {
       const own = reference && this.#readOwn(reference, entry)
       rosters.push(own === undefined ? base : overlayRoster(base, own, { due: entry.due, zone: this.#file.zone }))
     }
-    return rosters.map((roster) => this.#withEntry(roster, entry))
+    return (rosters.length > 0 ? rosters : [this.#shared]).map((roster) => this.#withEntry(roster, entry))
   }
 
   /**
@@ -154,7 +150,7 @@ function listOtherGrades({ assignments }: ClassFile): Map<string, string> {
   return grades.has('letter') ? grades : grades.set('letter', letterGradeName)
 }
 
-function findOtherColumns(earlier: StoredClass | undefined): Set<string> {
+function findOtherColumns(earlier: StoredTerm | undefined): Set<string> {
   const labIds = new Set(readManifests().map(({ id }) => id))
   const exported = earlier?.history.students.flatMap(([, history]) => history.exported) ?? []
   return new Set(

@@ -31,7 +31,7 @@ export function oralCandidates(state: ClassState): Candidate[] {
       ...findOwnership(each.settings, each.settings.submissions, listStudents(each.settings)).owned.keys(),
     ]),
   )
-  return gradeLabs(stored, (digest) => state.result(digest)).all.flatMap(({ student, submission, sources, parts }) => {
+  return gradeLabs(stored, state).all.flatMap(({ student, submission, sources, parts }) => {
     const isInShard = submitters.has(student.id) ? submission !== null : settings.shard.startsWith('1/')
     if (!isInShard && settings.shard !== '1/1') return []
     const work = labSubmissions.filter(

@@ -50,7 +50,7 @@ function writeExams(context: Context, state: ClassState, out: string, final: Fin
   const directory = new OwnedFiles(out, stored.history.fileHashes)
   for (const [path, content] of files) directory.write(path, content)
   const written = [...new Set([...stored.history.written, ...files.keys()])]
-  state.storeHistory({ ...stored.history, written, fileHashes: directory.hashes })
+  state.storeRecords({ ...stored, history: { ...stored.history, written, fileHashes: directory.hashes } })
   for (const line of directory.notes) context.out.line(line)
   printExamPaths(context, state, out)
 }

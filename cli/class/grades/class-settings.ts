@@ -27,9 +27,9 @@ export interface ClassSettings {
    */
   readonly hasTermGrade?: boolean
   /** The path of the class file, if there is one. */
-  readonly classFile?: string | undefined
+  readonly classFile?: string
   /** The paths of the CSV files that every run reads. Absent in earlier releases. */
-  readonly inputs?: readonly string[] | undefined
+  readonly inputs?: readonly string[]
   /** The class file's drops, late days, and letters. Absent if it has none. */
   readonly rules?: TermRules | undefined
   /** The names of all submissions, across every shard. */
@@ -53,9 +53,9 @@ export interface ClassSettings {
    */
   readonly returns?: readonly (readonly [submission: string, to: string])[]
   /** The command-line options, which we reuse if a later run omits them. */
-  readonly savedOptions?: Partial<SavedOptions> | undefined
+  readonly savedOptions?: Partial<SavedOptions>
   /** A summary of the submissions that were found, as sentences. Absent in earlier releases. */
-  readonly summary?: readonly string[] | undefined
+  readonly summary?: readonly string[]
   /** Whether the run was meant to prepare oral exams. Absent in earlier releases. */
   readonly oralExams?: boolean
   /** The revisions of the labs that this class was given. Absent in earlier releases. */

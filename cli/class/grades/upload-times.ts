@@ -54,12 +54,7 @@ export function labTimes(
     labSubmissions.filter(({ firstSubmitted }) => firstSubmitted !== undefined),
     identifyCode,
   )
-  // The roster's timestamp can't refer to a submission whose labs were all timestamped in earlier grading runs.
-  const current = [...Map.groupBy(labSubmissions, ({ submission }) => submission).values()].filter((labs) => {
-    const work = labs.filter(({ missing }) => missing === undefined)
-    return work.length === 0 || work.some(({ firstSubmitted }) => firstSubmitted === undefined)
-  })
-  const times = submissionTimes(current.flat(), ownership)
+  const times = submissionTimes(labSubmissions, ownership)
   return (labSubmission) => {
     const copies = recorded.get(identifyCode(labSubmission))?.map(({ firstSubmitted }) => firstSubmitted!)
     if (copies !== undefined) return copies.reduce((a, b) => ((b.at ?? Infinity) < (a.at ?? Infinity) ? b : a))

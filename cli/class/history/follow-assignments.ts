@@ -11,6 +11,7 @@ import { formerGradeName } from '../roster/named-columns.ts'
 import type { Student } from '../roster/student.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { RemovedAssignment, Score, ScoredAssignment } from '../term/scored-assignment.ts'
+import { listRecords } from './follow-students.ts'
 import type { StudentHistory } from './history.ts'
 import { hasNewFormerName, matchAssignments, type KnownAssignment } from './match-assignments.ts'
 
@@ -97,7 +98,8 @@ function listKnownAssignments(earlier: StoredTerm | undefined, out: string): Kno
   const stored = [...recent, ...(earlier?.history.removedAssignments ?? [])].map((each) =>
     each.kind === 'exam' ? { sheets: studentFileName(each.name), ...each } : each,
   )
-  const graded = new Set(allManualGrades(earlier).map(({ lab }) => lab))
+  const records = earlier === undefined ? [] : listRecords(earlier)
+  const graded = new Set(records.flatMap(({ manualGrades }) => manualGrades.map(({ lab }) => lab)))
   const unlisted = [...graded].filter((name) => !previous.some((each) => each.name === name))
   const directories = listExamDirectories(out)
   return [...stored, ...findLeftovers(stored, { out, directories, gradeKeys: unlisted })].map((each, i) => ({
@@ -135,11 +137,6 @@ function findLeftovers(
     ...exams,
     ...imported.map((name): RemovedAssignment => ({ ...common, kind: 'imported', name, labs: [], gradesKey: name })),
   ]
-}
-
-function allManualGrades(earlier: StoredTerm | undefined): ManualGrade[] {
-  const { manualGrades = [], history } = earlier ?? {}
-  return [...manualGrades, ...(history?.formerStudents.flatMap(({ manualGrades }) => manualGrades) ?? [])]
 }
 
 /** Half of the scores are enough, because the file may have been corrected too. A zero is no evidence. */

@@ -3,13 +3,13 @@ import type { ManualGrade } from '../grades/student-grade.ts'
 import { identityKey } from '../roster/identity.ts'
 import { listStudents, studentWithId, type Identity, type Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
-import type { ClassHistory, FormerStudent, StoredClass } from './history.ts'
-import { matchRosters } from './match-rosters.ts'
+import type { StoredTerm } from '../term/assignment.ts'
+import type { ClassHistory, StudentRecord } from './history.ts'
 
 /** How the list of students changed since the previous run. */
 export interface StudentMoves {
   readonly renamed: readonly { readonly before: Student; readonly after: Student }[]
-  readonly departed: readonly FormerStudent[]
+  readonly departed: readonly StudentRecord[]
 }
 
 /**
@@ -31,11 +31,24 @@ export function ownerFinder(roster: readonly Student[]): (work: Pick<LabSubmissi
   return ({ owners = [] }) => owners.flatMap((owner) => findStudent(owner) ?? [])
 }
 
+/** Returns the records of the former students, and then those of the current ones. */
+export function listRecords({ settings, manualGrades, history }: StoredTerm): StudentRecord[] {
+  const histories = new Map(history.students)
+  const grades = Map.groupBy(manualGrades, ({ student }) => student)
+  const rows = new Map(listStudents(settings).map((student) => [student.id, student]))
+  const current = [...new Set([...rows.keys(), ...grades.keys()])].map((id) => ({
+    student: rows.get(id) ?? studentWithId(id),
+    manualGrades: grades.get(id) ?? [],
+    history: histories.get(id),
+  }))
+  return [...history.formerStudents, ...current]
+}
+
 /** Moves manual grades and grade history to the students' new IDs. */
 export function moveRecords(
-  earlier: StoredClass | undefined,
+  earlier: StoredTerm | undefined,
   settings: Pick<ClassSettings, 'roster' | 'submissions' | 'owners'>,
-): StudentMoves & Pick<StoredClass, 'manualGrades'> & Pick<ClassHistory, 'students' | 'formerStudents'> {
+): StudentMoves & Pick<StoredTerm, 'manualGrades'> & Pick<ClassHistory, 'students' | 'formerStudents'> {
   if (earlier === undefined) return { renamed: [], departed: [], manualGrades: [], students: [], formerStudents: [] }
   const students = listStudents(settings)
   const findRow = studentFinder(settings.roster ?? [])
@@ -45,8 +58,10 @@ export function moveRecords(
     return row?.mightBe !== undefined && student.mightBe === undefined ? undefined : row
   }
   const owners = new Map(settings.owners)
-  const withIds = (ids: readonly string[] = []): Student | undefined =>
-    only(students.filter(({ id }) => ids.includes(id)))
+  const withIds = (ids: readonly string[] = []): Student | undefined => {
+    const [only, ...others] = students.filter(({ id }) => ids.includes(id))
+    return others.length === 0 ? only : undefined
+  }
   // Without a roster, a student's ID is the name of their submission, so the submission links the two runs.
   const find = (student: Student): Student | undefined => {
     if (settings.roster !== null)
@@ -55,44 +70,29 @@ export function moveRecords(
     return withIds(own.length > 0 ? own.map(({ submission }) => submission) : [student.id])
   }
 
-  const histories = new Map(earlier.history.students)
-  const gradesByStudent = Map.groupBy(earlier.manualGrades, ({ student }) => student)
-  const recordOf = (student: Student): FormerStudent => ({
-    student,
-    manualGrades: gradesByStudent.get(student.id) ?? [],
-    history: histories.get(student.id),
-  })
-  const previous = listStudents(earlier.settings)
-  // Earlier releases left manual grades under IDs that the roster no longer used.
-  const orphans = [...gradesByStudent.keys()]
-    .filter((id) => !previous.some((each) => each.id === id))
-    .map(studentWithId)
-  const orphanMatches = matchRosters(orphans, students)
-  const moves = [
-    ...earlier.history.formerStudents.map((record) => ({ record, after: find(record.student), wasListed: false })),
-    ...orphans.map((student) => ({ record: recordOf(student), after: orphanMatches.get(student), wasListed: true })),
-    ...previous.map((student) => ({ record: recordOf(student), after: find(student), wasListed: true })),
-  ]
+  const moves = listRecords(earlier).map((record) => ({ record, after: find(record.student) }))
   // A row has no grades while its identity is in question, so its history must not replace the student's real one.
   const found = moves
     .flatMap(({ record, after }) => (after === undefined ? [] : [{ ...record, after }]))
     .sort((a, b) => Number(a.student.mightBe === undefined) - Number(b.student.mightBe === undefined))
   const candidates = new Set(students.flatMap(({ mightBe = [] }) => mightBe.map(identityKey)))
-  const hasLeft = ({ student }: FormerStudent): boolean =>
-    student.mightBe === undefined && !candidates.has(identityKey(student))
-  const gone = moves.filter(({ after }) => after === undefined)
+  const hasJustLeft = (record: StudentRecord): boolean =>
+    record.student.mightBe === undefined &&
+    !candidates.has(identityKey(record.student)) &&
+    !earlier.history.formerStudents.includes(record)
+  const gone = moves.filter(({ after }) => after === undefined).map(({ record }) => record)
   return {
     renamed: found
       .filter(({ student, after }) => student.id !== after.id)
       .map(({ student, after }) => ({ before: student, after })),
-    departed: gone.flatMap(({ record, wasListed }) => (wasListed && hasLeft(record) ? [record] : [])),
+    departed: gone.filter(hasJustLeft),
     manualGrades: latestManualGrades(
       found.flatMap(({ manualGrades, after }) => manualGrades.map((grade) => ({ ...grade, student: after.id }))),
     ),
     students: [
       ...new Map(found.flatMap(({ history, after }) => (history === undefined ? [] : [[after.id, history] as const]))),
     ],
-    formerStudents: gone.map(({ record }) => ({ ...record, student: withoutClearedCell(record.student, students) })),
+    formerStudents: gone.map((record) => ({ ...record, student: withoutClearedCell(record.student, students) })),
   }
 }
 
@@ -106,8 +106,4 @@ function withoutClearedCell(student: Student, roster: readonly Student[]): Stude
 export function latestManualGrades(grades: readonly ManualGrade[]): ManualGrade[] {
   const oldestFirst = grades.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at))
   return [...new Map(oldestFirst.map((grade) => [JSON.stringify([grade.student, grade.lab]), grade])).values()]
-}
-
-function only<T>(items: readonly T[]): T | undefined {
-  return items.length === 1 ? items[0] : undefined
 }

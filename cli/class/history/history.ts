@@ -1,24 +1,14 @@
-import type { ClassSettings } from '../grades/class-settings.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
 import type { Student } from '../roster/student.ts'
-import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { RemovedAssignment } from '../term/scored-assignment.ts'
 import type { LetterGrade } from '../term/term-rules.ts'
-
-/** A class without its assignments. */
-export interface StoredClass {
-  readonly settings: ClassSettings
-  /** Includes work that doesn't currently count, because its lab isn't graded or its student left the roster. */
-  readonly labSubmissions: readonly LabSubmission[]
-  readonly manualGrades: readonly ManualGrade[]
-  readonly history: ClassHistory
-}
 
 /** What we wrote in earlier runs, and who and what has left the class since. */
 export interface ClassHistory {
   /** Each student's history, keyed by their ID in the current roster. */
   readonly students: readonly (readonly [id: string, history: StudentHistory])[]
-  readonly formerStudents: readonly FormerStudent[]
+  /** Those who match no row of the current roster. We restore their records if they come back. */
+  readonly formerStudents: readonly StudentRecord[]
   /** Latest first. Absent in earlier releases. */
   readonly removedAssignments?: readonly RemovedAssignment[]
   /** Each scale that we've uploaded letters with. */
@@ -60,8 +50,7 @@ export interface ExportedGrades {
   readonly isWithheld?: true
 }
 
-/** A student who matches no row of the current roster. We restore their records if they come back. */
-export interface FormerStudent {
+export interface StudentRecord {
   readonly student: Student
   readonly manualGrades: readonly ManualGrade[]
   readonly history: StudentHistory | undefined

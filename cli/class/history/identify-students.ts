@@ -3,7 +3,7 @@ import { identityKey, isKnownAs, meansNew, sortedName, toIdentity, withPastOf } 
 import { foldCase, nameWords } from '../roster/name-keys.ts'
 import type { Identity, Student } from '../roster/student.ts'
 import { uploadName } from '../submissions/lab-submission.ts'
-import type { StoredClass } from './history.ts'
+import type { StoredTerm } from '../term/assignment.ts'
 import { haveSimilarNames, matchRosters } from './match-rosters.ts'
 
 export interface IdentifyOptions {
@@ -32,7 +32,7 @@ const maxCandidates = 5
  * `mightBe` instead, on every run until its `formerly` cell settles the question.
  */
 export function identifyStudents(
-  earlier: StoredClass | undefined,
+  earlier: StoredTerm | undefined,
   roster: readonly Student[],
   { hasOtherLists = false }: IdentifyOptions = {},
 ): Student[] {
@@ -67,7 +67,7 @@ export function identifyStudents(
  * @param findChanges lists the places whose input for the row differs from what the student had stored
  */
 export function holdHandovers(
-  earlier: StoredClass | undefined,
+  earlier: StoredTerm | undefined,
   roster: readonly Student[],
   findChanges: (row: Student, before: Student | undefined) => readonly string[],
 ): readonly Student[] {
@@ -92,7 +92,7 @@ export function holdHandovers(
   return held.some(({ hold }) => hold !== undefined && hold.changes.length > 0) ? held : roster
 }
 
-function listKnownStudents(earlier: StoredClass | undefined): KnownStudents {
+function listKnownStudents(earlier: StoredTerm | undefined): KnownStudents {
   const previous = earlier?.settings.roster ?? []
   const former = earlier?.history.formerStudents.map(({ student }) => student).reverse() ?? []
   const candidates = new Set(previous.flatMap(({ mightBe = [] }) => mightBe.map(identityKey)))

@@ -1,6 +1,7 @@
 /** Records each change to a manual grade, so that a merge can tell a later change from a competing one. */
 import type { ManualGrade } from '../grades/student-grade.ts'
-import type { StoredClass, StudentHistory } from './history.ts'
+import type { StoredTerm } from '../term/assignment.ts'
+import type { StudentHistory } from './history.ts'
 
 export interface ManualEdit {
   readonly student: string
@@ -13,7 +14,7 @@ export interface ManualEdit {
 
 const noHistory: StudentHistory = { score: null, labScores: {}, exported: [], comments: [] }
 
-export function applyManualEdit<Stored extends StoredClass>(stored: Stored, edit: ManualEdit): Stored {
+export function applyManualEdit(stored: StoredTerm, edit: ManualEdit): StoredTerm {
   const { student, lab, grade } = edit
   const before = stored.manualGrades.find((each) => each.student === student && each.lab === lab)
   const students = new Map(stored.history.students)

@@ -192,16 +192,6 @@ export function recordExport(
 }
 
 /**
- * Reconstructs a student's export record for older releases, which kept no history. Those releases overwrote everything
- * except statuses.
- */
-export function legacyExports(sheet: ImportSheet | undefined, studentGrade: StudentGrade): ExportRecord {
-  const cells = sheet === undefined ? [] : gradeCells(sheet, studentGrade)
-  const written = cells.filter(({ entry, grade }) => grade !== undefined && (isEmpty(entry) || !isStatusText(entry)))
-  return { exported: updateValues(noExports, written, ({ grade }) => [String(grade)]), comments: [] }
-}
-
-/**
  * Lets us overwrite the platform's current grades for these labs, but not a grade that is entered there later. Text
  * such as Canvas's "EX" is a status rather than a grade, so we never overwrite it.
  */
@@ -331,8 +321,8 @@ function isEmpty(entry: string): boolean {
   return entry === '' || /^(?:needs grading|in progress|ungraded)\b/i.test(entry)
 }
 
-function isStatusText(entry: string): boolean {
-  return /\p{L}/u.test(entry)
+export function isStatusText(entry: string): boolean {
+  return !isEmpty(entry) && /\p{L}/u.test(entry)
 }
 
 function commentIn({ comments, entries }: ImportSheet, { student }: StudentGrade): string {

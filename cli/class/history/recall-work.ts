@@ -3,11 +3,17 @@ import type { Student } from '../roster/student.ts'
 import { codeKey, type LabSubmission } from '../submissions/lab-submission.ts'
 import { ownerFinder } from './follow-students.ts'
 
-export interface RecallInputs {
+/** What a declaration says about the stored work. By default, neither is true of any. */
+export interface StoredWorkRules {
+  /** Whether it's from a download that is part of the assignment but isn't read again, so that nothing replaces it. */
+  readonly isFromEarlierDownload?: ((work: LabSubmission) => boolean) | undefined
+  /** Whether it's from a download that is no longer part of the assignment. */
+  readonly isUnlisted?: ((work: LabSubmission) => boolean) | undefined
+}
+
+interface RecallInputs extends StoredWorkRules {
   /** The assignment's stored versions, oldest first. */
   readonly stored: readonly LabSubmission[]
-  /** Says which of them no download replaces. */
-  readonly isFromEarlierDownload: (work: LabSubmission) => boolean
   readonly roster: readonly Student[]
 }
 
@@ -18,7 +24,7 @@ export interface RecallInputs {
  * @param listed the work in the assignment's downloads, in their order
  */
 export function recallWork(listed: readonly LabSubmission[], inputs: RecallInputs): LabSubmission[] {
-  const { stored, isFromEarlierDownload, roster } = inputs
+  const { stored, roster, isFromEarlierDownload = () => false, isUnlisted = () => false } = inputs
   const findOwners = ownerFinder(roster)
   const haveSameOwner = (a: LabSubmission, b: LabSubmission): boolean =>
     a.submission === b.submission || findOwners(a).some((owner) => findOwners(b).includes(owner))
@@ -31,10 +37,10 @@ export function recallWork(listed: readonly LabSubmission[], inputs: RecallInput
   const reread = findRereadWork(replaceable, listed)
   const isIntact = hasAllCode(listed, [...reread].filter(isListedCode))
   // If a file still has its date, or no code is gone, it has passed to another student, who hasn't just copied it.
-  const hasMoved = (work: LabSubmission): boolean =>
-    (listedByCode.get(codeKey(work)) ?? []).some(
-      (copy) => (isIntact || copy.writtenAt === work.writtenAt) && copiesIn(storedByCode, copy).length === 0,
-    )
+  const hasMoved = (work: LabSubmission): boolean => {
+    const gained = listedByCode.get(codeKey(work))?.filter((copy) => copiesIn(storedByCode, copy).length === 0) ?? []
+    return gained.some(({ writtenAt }) => writtenAt === work.writtenAt || (isIntact && !work.isArchived))
+  }
   const isReplaced = (work: LabSubmission): boolean => {
     const copies = copiesIn(listedByCode, work)
     if (copies.length > 0) return !isFromEarlierDownload(work) && copies.some((copy) => isSameUpload(copy, work))
@@ -43,7 +49,7 @@ export function recallWork(listed: readonly LabSubmission[], inputs: RecallInput
     const isEmpty = work.missing !== undefined && work.challenge === undefined
     return reread.has(work) && (isUnmatched || isEmpty || hasMoved(work))
   }
-  const replaced = new Set(stored.filter(isReplaced))
+  const replaced = new Set(stored.filter((work) => isUnlisted(work) || isReplaced(work)))
   const archived = stored.filter((work) => !replaced.has(work)).map((work) => ({ ...work, isArchived: true as const }))
   const current = listed.map((work) => {
     const own = copiesIn(storedByCode, work)

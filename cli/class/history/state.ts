@@ -6,8 +6,7 @@ import type { LabReport } from '../../grading/report.ts'
 import { UsageError } from '../../shared/failure.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { StoredTerm } from '../term/assignment.ts'
-import type { ClassHistory } from './history.ts'
-import { withAbsolutePaths, withRelativePaths } from './stored-paths.ts'
+import { decodePaths, pathEncoder } from './stored-paths.ts'
 
 /** Grading results by the digest of their inputs. */
 export type Results = ReadonlyMap<string, LabReport>
@@ -106,11 +105,12 @@ export class ClassState {
     const records = this.#database.prepare('SELECT name, json FROM records').all()
     if (records.length === 0) return undefined
     const work = this.#database.prepare('SELECT json FROM work ORDER BY submission, lab').all()
-    const term = {
-      ...Object.fromEntries(records.map(({ name, json }) => [name, JSON.parse(json as string)])),
-      labSubmissions: work.map(({ json }) => JSON.parse(json as string) as LabSubmission),
-    } as StoredTerm
-    return withAbsolutePaths(term, this.#directory)
+    const decode = (text: string): string => decodePaths(text, this.#directory)
+    const labSubmissions = work
+      .map(({ json }) => JSON.parse(json as string) as LabSubmission)
+      .map((each) => ({ ...each, download: each.download && decode(each.download) }))
+    const fields = records.map(({ name, json }) => [name, JSON.parse(json as string, inStrings(decode))])
+    return { ...Object.fromEntries(fields), labSubmissions } as StoredTerm
   }
 
   /** Replaces the class and adds results in one transaction. */
@@ -121,8 +121,9 @@ export class ClassState {
     })
   }
 
-  storeHistory(history: ClassHistory): void {
-    this.#write(() => this.#setRecords({ history }))
+  /** Like {@link store}, but leaves the work as it is. */
+  storeRecords(term: StoredTerm): void {
+    this.#write(() => this.#setRecords(term))
   }
 
   result(digest: string | undefined): LabReport | undefined {
@@ -147,16 +148,19 @@ export class ClassState {
   }
 
   #setTerm(term: StoredTerm): void {
-    const { settings, assignments, manualGrades, history, labSubmissions } = withRelativePaths(term, this.#directory)
-    this.#setRecords({ settings, assignments, manualGrades, history })
+    this.#setRecords(term)
     this.#database.exec('DELETE FROM work')
+    const encode = pathEncoder(term, this.#directory)
     const insert = this.#database.prepare('INSERT INTO work VALUES (?, ?, ?)')
-    for (const work of labSubmissions) insert.run(work.submission, work.lab, JSON.stringify(work))
+    for (const { download, ...work } of term.labSubmissions)
+      insert.run(work.submission, work.lab, JSON.stringify({ ...work, download: download && encode(download) }))
   }
 
-  #setRecords(records: Partial<StoredTerm>): void {
+  #setRecords(term: StoredTerm): void {
+    const replacer = inStrings(pathEncoder(term, this.#directory))
     const replace = this.#database.prepare('INSERT OR REPLACE INTO records VALUES (?, ?)')
-    for (const [name, value] of Object.entries(records)) replace.run(name, JSON.stringify(value))
+    for (const name of ['settings', 'assignments', 'manualGrades', 'history'] as const)
+      replace.run(name, JSON.stringify(term[name], replacer))
   }
 
   #addResults(results: Results): void {
@@ -188,4 +192,8 @@ export class ClassState {
       throw error
     }
   }
+}
+
+function inStrings(convert: (text: string) => string): (key: string, value: unknown) => unknown {
+  return (_key, value) => (typeof value === 'string' ? convert(value) : value)
 }

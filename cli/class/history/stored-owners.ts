@@ -49,8 +49,7 @@ interface Claimants {
 /** Without a rename or a reused ID, a different match is a correction, as when the right student joins the roster. */
 function hasChangedHands({ before, followed, matched }: Claimants): boolean {
   if (before.length === 0 || matched.some((student) => followed.includes(student))) return false
-  if (followed.length > 0) return followed.some(({ earlierRows }) => earlierRows !== undefined)
-  return matched.some(
-    ({ id, earlierRows, mightBe }) => earlierRows ?? mightBe ?? before.some((owner) => owner.id === id),
-  )
+  const isRenamed = ({ earlierRows, mightBe }: Student): boolean => (earlierRows ?? mightBe) !== undefined
+  if (followed.length > 0) return followed.some(isRenamed)
+  return matched.some((student) => isRenamed(student) || before.some(({ id }) => id === student.id))
 }

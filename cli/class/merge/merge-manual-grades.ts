@@ -6,11 +6,10 @@ import { safeLine } from '../../../shared/safe-text.ts'
 import { inputRequiredError, type CliError } from '../../shared/failure.ts'
 import { formatArgument, formatCount, formatNumber } from '../../shared/format.ts'
 import { onScale, type ManualGrade } from '../grades/student-grade.ts'
-import { studentFinder } from '../history/follow-students.ts'
-import type { FormerStudent } from '../history/history.ts'
+import { listRecords, studentFinder } from '../history/follow-students.ts'
 import { applyManualEdit, listEdits } from '../history/manual-edits.ts'
 import { shellQuote } from '../outputs/review-list.ts'
-import { displayName, listStudents, studentWithId, type Student } from '../roster/student.ts'
+import { displayName, listStudents, type Student } from '../roster/student.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 
 export interface MergeSource {
@@ -84,18 +83,6 @@ function listVersions(source: MergeSource): Version[] {
       return { source, student, lab, grade, edits: new Set(listEdits(lab, grade, history)), isUntracked }
     })
   })
-}
-
-function listRecords({ settings, manualGrades, history }: StoredTerm): FormerStudent[] {
-  const histories = new Map(history.students)
-  const grades = Map.groupBy(manualGrades, ({ student }) => student)
-  const rows = new Map(listStudents(settings).map((student) => [student.id, student]))
-  const current = [...new Set([...rows.keys(), ...grades.keys()])].map((id) => ({
-    student: rows.get(id) ?? studentWithId(id),
-    manualGrades: grades.get(id) ?? [],
-    history: histories.get(id),
-  }))
-  return [...current, ...history.formerStudents]
 }
 
 function listGraded(term: StoredTerm): string[] {

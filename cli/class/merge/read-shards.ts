@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
+import { formatNames } from '../../shared/format-names.ts'
 import { formatArgument, formatCount } from '../../shared/format.ts'
 import { awaitingSheets, oralCandidates } from '../exam/oral-exams.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
@@ -79,24 +80,8 @@ export function isClassCopy(source: MergeSource): boolean {
   return isWholeClass(source) && source.stored.settings.classFile !== undefined
 }
 
-/**
- * Omits the grading settings that can differ between machines because they contain file dates, paths, or start times.
- */
-type ComparedSettings = Omit<
-  Required<ClassSettings>,
-  | 'shard'
-  | 'summary'
-  | 'savedOptions'
-  | 'asOf'
-  | 'returns'
-  | 'timeZone'
-  | 'classFile'
-  | 'inputs'
-  | 'hasTermGrade'
-  | 'oralExams'
->
-
-const settingNames: { readonly [name in keyof ComparedSettings]: string } = {
+/** Leaves out the settings that can differ between machines because they contain file dates, paths, or start times. */
+const settingNames: { readonly [name in keyof ClassSettings]?: string } = {
   labs: 'labs',
   roster: 'rosters',
   sheet: 'rosters',
@@ -105,7 +90,6 @@ const settingNames: { readonly [name in keyof ComparedSettings]: string } = {
   rules: 'drops, late days, or letters',
   submissions: 'lists of submissions',
   owners: 'submission owners',
-  unsure: 'submission owners',
   anyway: '--anyway settings',
   gradedWith: 'grader versions or keys',
   revisions: 'lab revisions',
@@ -167,10 +151,8 @@ function checkComplete(
   for (const work of counted) if (!found.has(workKey(work))) graded.delete(uploadName(work))
   const missing = submissions.filter((name) => !graded.has(name))
   if (missing.length === 0) return
-  const shown = missing.slice(0, 5).map((name) => safeLine(name, 60))
-  const more = missing.length > shown.length ? ` and ${missing.length - shown.length} more` : ''
   throw new ExecutionError(
-    `These shards have no results for ${missing.length} of ${formatCount(submissions.length, 'submissions')}: ${shown.join(', ')}${more}.`,
+    `These shards have no results for ${missing.length} of ${formatCount(submissions.length, 'submissions')}: ${formatNames(missing, 5)}.`,
     'Include every shard, and make sure that each one has finished grading.',
   )
 }

@@ -1,7 +1,9 @@
 /** The model of a term. A class file and the flags both fill it in. It's stored as JSON, so field names must not change. */
 import type { ClassSettings } from '../grades/class-settings.ts'
-import type { StoredClass } from '../history/history.ts'
+import type { ManualGrade } from '../grades/student-grade.ts'
+import type { ClassHistory } from '../history/history.ts'
 import type { Student } from '../roster/student.ts'
+import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { AssignmentBase, ScoredAssignment } from './scored-assignment.ts'
 
 export type Assignment = LabAssignment | ScoredAssignment
@@ -27,8 +29,13 @@ export interface LabAssignment extends AssignmentBase {
 }
 
 /** A whole class. Its `settings` list the labs and submissions of all its assignments. */
-export interface StoredTerm extends StoredClass {
+export interface StoredTerm {
+  readonly settings: ClassSettings
   readonly assignments: readonly Assignment[]
+  /** Includes work that doesn't currently count, because its lab isn't graded or its student left the roster. */
+  readonly labSubmissions: readonly LabSubmission[]
+  readonly manualGrades: readonly ManualGrade[]
+  readonly history: ClassHistory
 }
 
 export function labAssignments(term: Pick<StoredTerm, 'assignments'> | undefined): LabAssignment[] {

@@ -61,12 +61,12 @@ export function listSubmissions(
 
 /** Finds stored work by lab rather than by assignment, so that assignments can be renamed, split, and joined. */
 function buildLabs(
-  { downloads, isFromEarlierDownload = () => false, isResubmission, ...assignment }: DeclaredLabs,
+  { downloads, isFromEarlierDownload, isUnlisted, isResubmission, ...assignment }: DeclaredLabs,
   earlier: StoredTerm | undefined,
 ): { assignment: LabAssignment; work: LabSubmission[]; kept: KeptWork[] } {
   const { labs, roster, sheet } = assignment.settings
   const stored = listVersions(earlier?.labSubmissions.filter(({ lab }) => assignment.labs.includes(lab)) ?? [])
-  const recalled = recallWork(downloads.flat(), { stored, isFromEarlierDownload, roster: roster ?? [] })
+  const recalled = recallWork(downloads.flat(), { stored, isFromEarlierDownload, isUnlisted, roster: roster ?? [] })
   const versions = withOwners(recalled, downloads.at(-1) ?? [], roster ?? [])
   const listed = versions.filter(({ isArchived }) => !isArchived)
   // The shards divide the submissions by position, so the order must not depend on what each of them has stored.

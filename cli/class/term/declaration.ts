@@ -4,6 +4,7 @@ import type { Revisions } from '../../grading/lab/revisions.ts'
 import type { CliError } from '../../shared/failure.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
+import type { StoredWorkRules } from '../history/recall-work.ts'
 import type { DownloadOptions, ReadDownload } from '../read-download.ts'
 import type { DayOrder } from '../roster/timestamps.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
@@ -22,12 +23,10 @@ export interface Declaration<Settings = DeclaredSettings> {
 
 export type DeclaredSettings = Omit<ClassSettings, 'labs' | keyof SubmissionIndex>
 
-export interface DeclaredLabs extends Omit<LabAssignment, 'settings'> {
+export interface DeclaredLabs extends Omit<LabAssignment, 'settings'>, StoredWorkRules {
   readonly settings: AssignmentRules
   /** The work in each download, oldest first. */
   readonly downloads: readonly (readonly LabSubmission[])[]
-  /** Says which stored work is from downloads that are part of the assignment, but aren't read again. Default: none. */
-  readonly isFromEarlierDownload?: (work: LabSubmission) => boolean
   /** Set if the download is another assignment's, so that it's normal for most of the work to be missing. */
   readonly isResubmission?: true
 }

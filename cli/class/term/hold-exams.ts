@@ -114,7 +114,7 @@ function findAwaited({ labs }: ScoredAssignment, term: StoredTerm): string[] {
 
 function findCandidates({ labs }: ScoredAssignment, term: StoredTerm, state: ClassState): Candidate[] {
   const examined = term.labSubmissions.filter(({ lab, missing }) => labs.includes(lab) && missing === undefined)
-  return gradeLabs(term, (digest) => state.result(digest)).all.map(({ student, sources }) => ({
+  return gradeLabs(term, state).all.map(({ student, sources }) => ({
     student,
     labs,
     work: examined.filter(({ submission, lab }) => sources[term.settings.labs.indexOf(lab)] === submission),

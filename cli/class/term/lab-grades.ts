@@ -1,14 +1,13 @@
 import { sum } from '@peerlab/engine/measures'
 import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
 import type { LabReport } from '../../grading/report.ts'
-import type { ClassSettings } from '../grades/class-settings.ts'
 import { computeGrades, type ClassGrades, type GradeInputs } from '../grades/compute-grades.ts'
 import { listUnidentified } from '../grades/pending-grades.ts'
 import { meanPenalty, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { listStudents, type Student } from '../roster/student.ts'
 import { uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
-import { activeAssignments, type LabAssignment, type StoredTerm } from './assignment.ts'
+import { activeAssignments, type AssignmentSettings, type LabAssignment, type StoredTerm } from './assignment.ts'
 import { spendLateDays, type SettleGrade } from './spend-late-days.ts'
 import { noRules } from './term-rules.ts'
 
@@ -19,34 +18,33 @@ export interface GradedAssignment {
 }
 
 /** Returns the stored work that counts toward grades, including earlier versions. */
-export function countedLabSubmissions({
-  settings,
-  labSubmissions,
-}: {
-  readonly settings: Pick<ClassSettings, 'labs' | 'submissions'>
-  readonly labSubmissions: readonly LabSubmission[]
-}): LabSubmission[] {
+export function countedLabSubmissions(
+  term: StoredTerm,
+  settings: Pick<AssignmentSettings, 'labs' | 'submissions'> = term.settings,
+): LabSubmission[] {
   const submissions = new Set(settings.submissions)
-  return labSubmissions.filter((work) => submissions.has(uploadName(work)) && settings.labs.includes(work.lab))
+  return term.labSubmissions.filter((work) => submissions.has(uploadName(work)) && settings.labs.includes(work.lab))
 }
 
-/** Looks up a grading result by its digest. */
-export type FindResult = (digest: string | undefined) => LabReport | undefined
+/** Has the grading results by their digests. */
+interface ResultCache {
+  result(digest: string | undefined): LabReport | undefined
+}
 
 /** Returns a function that finds the report on a submission's work, and looks each one up only once. */
-export function reportFinder({ labSubmissions }: StoredTerm, findResult: FindResult): GradeInputs['report'] {
+export function reportFinder({ labSubmissions }: StoredTerm, cache: ResultCache): GradeInputs['report'] {
   const digests = new Map(labSubmissions.map((work) => [workKey(work), work.digest]))
   const reports = new Map<string | undefined, LabReport | undefined>()
   return (submission, lab) => {
     const digest = digests.get(workKey({ submission, lab }))
-    if (!reports.has(digest)) reports.set(digest, findResult(digest))
+    if (!reports.has(digest)) reports.set(digest, cache.result(digest))
     return reports.get(digest)
   }
 }
 
 /** Returns the grades for all labs, without those that the instructor entered on the platform. */
-export function gradeLabs(term: StoredTerm, findResult: FindResult): ClassGrades {
-  return combineGrades(term, gradeAssignments(term, reportFinder(term, findResult)))
+export function gradeLabs(term: StoredTerm, cache: ResultCache): ClassGrades {
+  return combineGrades(term, gradeAssignments(term, reportFinder(term, cache)))
 }
 
 /** Computes the grades of each lab assignment. Only the late days that it gets depend on the other assignments. */
@@ -87,7 +85,7 @@ function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAss
   return new Map(
     assignments.map((assignment) => {
       const settings = { ...assignment.settings, timeZone, ...(asOf !== undefined && { asOf }) }
-      const labSubmissions = countedLabSubmissions({ ...term, settings })
+      const labSubmissions = countedLabSubmissions(term, settings)
       return [assignment, { ...shared, settings, labSubmissions, excused: assignment.excused }]
     }),
   )

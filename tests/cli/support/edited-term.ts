@@ -91,9 +91,10 @@ class Canvas {
     const bounds = Object.values(letters) as number[]
     const points = Object.fromEntries(Object.keys(letters).map((letter, i) => [letter, (bounds[i - 1] ?? 101) - 1]))
     for (const { header, max, cells } of Object.values(uploads)) {
-      if (!this.columns.some((column) => column.header.startsWith(`${header} (`) || column.header === header))
+      const isNamed = (column): boolean => column.header === header || column.header.startsWith(`${header} (`)
+      if (!this.columns.some(isNamed))
         this.columns.push({ header: `${header} (${this.columns.length + 1})`, max, cells: [] })
-      const column = this.columns.find((each) => each.header.startsWith(`${header} (`) || each.header === header)
+      const column = this.columns.find(isNamed)
       for (const [i, cell] of cells.entries()) if (cell) column.cells[i] = Number(points[cell] ?? cell).toFixed(2)
     }
   }
@@ -271,6 +272,7 @@ class ClassDirectory {
   #writeAssignment(assignment, i: number): object {
     const { kind, path, namedBy, outOf, weight, files } = assignment
     const { students } = this.#model
+    for (const [s, student] of students.entries()) if (!student.isRemoved) assignment.known[s] ??= { ...student }
     const known = this.#isFresh ? students : assignment.known
     const isEnrolled = (student: number | null): boolean => student !== null && !students[student].isRemoved
     const labelsOf = (...all: number[]): string[] => all.filter(isEnrolled).map((student) => known[student][namedBy])
@@ -290,11 +292,13 @@ class ClassDirectory {
       return { ...common, exam: labs[0].id, answers: writeCsv(path, ['q1,q2,q3,q4,q5,q6'], rows, answersOf) }
     }
     const downloads = files
-      .map((all, n) => ({
-        name: `${path}-${n}`,
+      .map((all) => ({
+        name: all[0].download ?? path,
         rows: all.filter(({ student }) => !this.#isFresh || isEnrolled(student)),
       }))
       .filter((download) => download.rows.length > 0)
+    for (const download of downloads) this.#writeDownload(assignment, labs[i], download)
+    const listed = downloads.filter((download) => !download.rows[0].isUnlisted)
     const writeTimes = ({ name, rows: all }): string => {
       const timed = all.filter(({ student, isRemoved }) => isEnrolled(student) && (this.#isFresh || !isRemoved))
       const timeFor = (student: number) =>
@@ -307,25 +311,26 @@ class ClassDirectory {
       ...common,
       labs: labs[i].id,
       due: new Date(due).toISOString(),
-      submissions: downloads.map((download) => this.#writeDownload(assignment, labs[i], download)),
-      roster: assignment.hasTimes ? downloads.map(writeTimes) : undefined,
+      submissions: listed.map(({ name }) => `files/${name}`),
+      roster: assignment.hasTimes ? listed.map(writeTimes) : undefined,
       extensions: Object.fromEntries(labelsOf(assignment.extended).map((label) => [label, '2 days'])),
       groups: assignment.hasTeam ? { red: labelsOf(0, 1) } : {},
       anyway: true,
     }
   }
 
-  #writeDownload(assignment, lab, { name, rows }): string {
+  #writeDownload(assignment, lab, { name, rows }): void {
     for (const row of rows) {
       const upload = this.#isFresh ? this.#model.students[row.student].id : this.#model.nameUpload(assignment, row)
       const tasks = lab.tasks.slice(0, row.result).map(({ id }) => id)
       const path = `files/${name}/${upload}/${lab.files[0]}`
       row.author ??= this.#model.newName()
       writeFiles(this.#directory, { [path]: `export const ${row.author} = '${tasks.join(' ')}'` })
+      // A download that isn't listed is forgotten, along with its first date and its owner.
+      if (row.isUnlisted) Object.assign(row, { isCopied: false, upload: undefined })
       const date = row.isCopied && !this.#isFresh ? new Date(now) : timeOf(row)
       utimesSync(this.at(path), date, date)
-      if (!this.#isFresh) row.isDateStored = true
+      if (!this.#isFresh) row.isDateStored = !row.isUnlisted
     }
-    return `files/${name}`
   }
 }

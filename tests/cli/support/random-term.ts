@@ -47,6 +47,7 @@ const randomEdit = fc.oneof(
   edit('correct a time', { assignment: labs, student, hoursLate }),
   edit('correct a result', { assignment: scored, student, result }),
   edit('add late work', { assignment: labs, student, result, hoursLate }),
+  edit('remove or restore a download', { assignment: labs }),
   edit('change a scale', { assignment: grades, outOf }),
   edit('change a weight', { assignment, weight: fc.integer({ min: 1, max: 40 }) }),
   edit('change the rules', { rules }),
@@ -95,8 +96,8 @@ export class TermModel {
       name: `${kinds[i]}-${i}`,
       path: `file-${i}`,
       weight: i + 1,
-      /** The students as its files know them, which only changes when the instructor edits those. */
-      known: structuredClone(this.students),
+      /** The students as its files know them, from the first run after the instructor last edited those. */
+      known: [],
       /** A lab assignment's downloads. The other kinds have one file. */
       files: [rows.map((row, student) => ({ ...row, student }))],
     }))
@@ -126,7 +127,7 @@ export class TermModel {
   }
 
   updateReferences(assignments = this.assignments): void {
-    for (const assignment of assignments) assignment.known = structuredClone(this.students)
+    for (const assignment of assignments) assignment.known = []
   }
 
   apply({ what, field, other, ...values }): void {
@@ -187,7 +188,17 @@ export class TermModel {
         row.result = values.result
         break
       case 'add late work':
-        assignment.files.push([{ student: values.student, result: values.result, hoursLate: values.hoursLate + 48 }])
+        assignment.files.push([
+          {
+            download: this.newName(),
+            student: values.student,
+            result: values.result,
+            hoursLate: values.hoursLate + 48,
+          },
+        ])
+        break
+      case 'remove or restore a download':
+        for (const [late] of assignment.files.slice(1)) late.isUnlisted = !late.isUnlisted
         break
       case 'change a scale':
         assignment.outOf = values.outOf

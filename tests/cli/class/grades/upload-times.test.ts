@@ -103,13 +103,4 @@ describe('labTimes', () => {
     const labs = [date('ann', 1), date('ann', 2, { lab: 'b' }), labSubmissionOf('ann', { lab: 'c' })]
     expect(listTimes(labs)).toEqual([1, 2, 2])
   })
-
-  it("gives the roster's time to new work, even if an upload from an earlier run has newer files", () => {
-    const earlier = written('ann old', 900_000, recordedAt(1))
-    const absent = labSubmissionOf('ann old', { lab: 'b', missing: 'absent' })
-    const added = written('ann new', 2, { lab: 'b' })
-    const uploads = [earlier, absent, written('ann new', 2, recordedAt(1)), added]
-    const labTime = labTimes(uploads, assign(uploads, { ann: { handedIn: 7 } }))
-    expect(labTime(added)).toEqual({ at: 7, from: 'roster' })
-  })
 })

@@ -37,6 +37,7 @@ function follow(files: string[], { isLegacy = false, hasGrades = true, forgets =
     labScores: { '03-gossip': 5, ...Object.fromEntries(first.map(({ name }, i) => [name, i])) },
   }
   let earlier = {
+    settings: { roster: students },
     assignments: forgets ? [] : first.map((each) => (isLegacy ? { ...each, source: undefined } : each)),
     manualGrades: [...(hasGrades ? grades : []), { student: 'ann', lab: '03-gossip', points: 2 }],
     history: {

@@ -55,6 +55,12 @@ it.each([
     [version('ann x 5', { upload: { first: 'x', second: 'y' } })],
     ['ann x 1', 'ann x 5'],
   ],
+  [
+    'an overwritten version that another student submits',
+    [version('ann x 1', { isArchived: true }), 'ann y 2'],
+    ['ann y 2', 'bob x 5'],
+    ['ann x 1', 'ann y 2', 'bob x 5'],
+  ],
 ])('keeps %s', (_, stored, listed, expected) => {
   expect(recall(stored, listed)).toEqual(expected)
 })

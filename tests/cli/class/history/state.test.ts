@@ -1,10 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { emptyHistory } from '../../../../cli/class/history/history.ts'
-import { ClassState, stateFile } from '../../../../cli/class/history/state.ts'
+import { ClassState, readStoredClass, stateFile } from '../../../../cli/class/history/state.ts'
 import { gossip, reportOf } from '../../support/class.ts'
 import { labSubmissionOf, settingsOf } from '../../support/class-data.ts'
 
@@ -25,6 +25,22 @@ describe('ClassState', () => {
     database.exec(statement)
     database.close()
     expect(() => ClassState.open(path, { create: true })).toThrow(/sqlite wasn't created by this version of Peerlab\.$/)
+  })
+
+  it('finds the paths again after the class has moved, and leaves other text alone', () => {
+    const termIn = (home: string) => {
+      const [classFile, input, download] = ['class.yaml', 'a (1).csv', 'week'].map((name) => join(out, home, name))
+      const summary = [`${input}, line 2: a\0b`, `--out ${join(out, home, 'grades')}`]
+      const settings = settingsOf({ classFile, inputs: [input], summary })
+      const labSubmissions = [labSubmissionOf('ann', { download })]
+      return { settings, assignments: [], labSubmissions, manualGrades: [], history: emptyHistory }
+    }
+    mkdirSync(join(out, 'fall/grades'), { recursive: true })
+    const state = ClassState.open(join(out, 'fall/grades', stateFile), { create: true })
+    state.store(termIn('fall'))
+    state.close()
+    renameSync(join(out, 'fall'), join(out, 'autumn'))
+    expect(readStoredClass(join(out, 'autumn/grades'))).toEqual(termIn('autumn'))
   })
 
   it('replaces a class atomically, and keeps a result until it is told to discard the unused ones', () => {

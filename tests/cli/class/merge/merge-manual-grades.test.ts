@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { emptyHistory, type FormerStudent } from '../../../../cli/class/history/history.ts'
+import { emptyHistory, type StudentRecord } from '../../../../cli/class/history/history.ts'
 import { applyManualEdit } from '../../../../cli/class/history/manual-edits.ts'
 import { mergeManualGrades } from '../../../../cli/class/merge/merge-manual-grades.ts'
 import type { StoredTerm } from '../../../../cli/class/term/assignment.ts'
@@ -27,7 +27,7 @@ const withSettings = (term: StoredTerm, settings: object): StoredTerm => ({
   settings: { ...term.settings, ...settings },
 })
 const asShard = (term: StoredTerm): StoredTerm => withSettings(term, { shard: '1/2' })
-const withFormer = (term: StoredTerm, ...formerStudents: FormerStudent[]): StoredTerm => ({
+const withFormer = (term: StoredTerm, ...formerStudents: StudentRecord[]): StoredTerm => ({
   ...withSettings(term, { roster: [bob] }),
   history: { ...emptyHistory, formerStudents },
 })

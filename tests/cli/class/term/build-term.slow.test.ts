@@ -48,7 +48,7 @@ it('lists the places that still use two swapped IDs, and takes them as they are 
   expect({ exitCode, grades: runs.byId('grade') }).toEqual({ exitCode: 1, grades: { 1: '', 2: '' } })
   expect(output).toContain(`  Ann Ash (2), formerly 1: check their entries in
     talks.csv (grade)
-    class.yaml, line 5 or times.csv (extension)
+    ${runs.path('class.yaml')}, line 5 or times.csv (extension)
     times.csv (submission time)
     If these are right, change their "formerly" cell in the roster to "1 confirmed".`)
 
