@@ -109,7 +109,7 @@ export class ClassState {
     const labSubmissions = work
       .map(({ json }) => JSON.parse(json as string) as LabSubmission)
       .map((each) => ({ ...each, download: each.download && decode(each.download) }))
-    const fields = records.map(({ name, json }) => [name, JSON.parse(json as string, inStrings(decode))])
+    const fields = records.map(({ name, json }) => [name, JSON.parse(json as string, inStrings(decode)) as unknown])
     return { ...Object.fromEntries(fields), labSubmissions } as StoredTerm
   }
 
@@ -181,7 +181,6 @@ export class ClassState {
       if (this.#old !== undefined) this.#convert(this.#old)
       action()
       this.#database.exec('COMMIT')
-      this.#old = undefined
     } catch (error) {
       try {
         this.#database.exec('ROLLBACK')
@@ -191,6 +190,10 @@ export class ClassState {
       }
       throw error
     }
+    if (this.#old === undefined) return
+    this.#old = undefined
+    // The free pages still have what the earlier release deleted, including its absolute paths.
+    this.#database.exec('VACUUM')
   }
 }
 

@@ -30,5 +30,8 @@ export function writeOldClass(directory: string, terms: object | undefined, work
     if (report)
       database.prepare("INSERT INTO results VALUES (?, ?, '', ?)").run(submission, lab, JSON.stringify(report))
   }
+  // Every run rewrote the tables, which left their old contents in free pages.
+  database.exec('CREATE TABLE rewritten AS SELECT hex(zeroblob(9000)) || json || hex(zeroblob(9000)) FROM terms')
+  database.exec('DROP TABLE rewritten')
   database.close()
 }
