@@ -71,7 +71,8 @@ export function followAssignments(
     [...pairs].map(([{ name, max }, stored]) => [stored.gradesKey, { key: name, from: stored.max, to: max }]),
   )
   const gone = known.filter(({ gradesKey, hasRecords }) => hasRecords && !successors.has(gradesKey))
-  const removed = gone.map(({ isRecent: _isRecent, hasRecords: _hasRecords, sheet: _sheet, ...assignment }) => {
+  const removed = gone.map((each) => {
+    const { isRecent: _isRecent, offeredTo: _offeredTo, hasRecords: _hasRecords, sheet: _sheet, ...assignment } = each
     const { name, gradesKey, max } = assignment
     // The class file doesn't allow parentheses in a name.
     const key = claimName(keys.has(gradesKey) ? `${name} (removed)` : gradesKey, keys)
@@ -91,7 +92,8 @@ export function followAssignments(
 
 function listKnownAssignments(earlier: StoredTerm | undefined, out: string): Known[] {
   const previous = scoredAssignments(earlier)
-  const candidates = previous.flatMap(({ mightBe = [] }) => mightBe)
+  const findAskers = (name: string): string[] =>
+    previous.filter(({ mightBe }) => mightBe?.includes(name)).map((each) => each.name)
   const recent = previous
     .filter(({ mightBe }) => mightBe === undefined)
     .map((each) => ({ ...each, gradesKey: each.name }))
@@ -106,7 +108,8 @@ function listKnownAssignments(earlier: StoredTerm | undefined, out: string): Kno
     ...each,
     // A value that the last class file didn't have is a new answer, even if it was given once before.
     ...(!previous.some(({ formerly }) => formerly === each.formerly) && { formerly: undefined }),
-    isRecent: i < recent.length || candidates.includes(each.name),
+    isRecent: i < recent.length || findAskers(each.name).length > 0,
+    offeredTo: i < recent.length ? [] : findAskers(each.name),
     hasRecords: graded.has(each.gradesKey) || directories.includes(each.sheets ?? ''),
   }))
 }

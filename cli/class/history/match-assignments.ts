@@ -6,6 +6,8 @@ import { listSources, type ScoredAssignment } from '../term/scored-assignment.ts
 export interface KnownAssignment extends ScoredAssignment {
   /** Whether the last class file had it, or an open question is about it. */
   readonly isRecent: boolean
+  /** The assignments that the last run offered it to, as the answer to a question. */
+  readonly offeredTo?: readonly string[]
   /** Whether it has exam sheets or manual grades. If not, a wrong match can't change a grade. */
   readonly hasRecords: boolean
 }
@@ -90,7 +92,10 @@ function pairByFormerName<Known extends KnownAssignment>(
   for (const assignment of declared.filter((each) => hasNewFormerName(each, declared, known))) {
     const free = known.filter((each) => each.kind === assignment.kind && ![...pairs.values()].includes(each))
     const { formerly } = assignment
-    const named = free.find(({ name }) => name === formerly) ?? free.find(({ sheets }) => sheets === formerly)
+    // While a question is open, another assignment may already have taken the name that it offers.
+    const namesakes = free.filter(({ name }) => name === formerly)
+    const offered = namesakes.find(({ offeredTo }) => offeredTo?.includes(assignment.name))
+    const named = offered ?? namesakes[0] ?? free.find(({ sheets }) => sheets === formerly)
     if (named !== undefined) pairs.set(assignment, named)
   }
   return pairs

@@ -120,6 +120,11 @@ it.each([
     [both, 'c a.csv=12 lab=1 was=a; a b.csv=34 lab=1', 'c a.csv=12 lab=1 was=a; d d.csv lab=2 was=a'],
     'a b',
   ],
+  [
+    'the answer is a name that another assignment has taken',
+    [both, 'b a.csv=12 lab=1; c c.csv lab=2', 'b a.csv=12 lab=1; c c.csv lab=2 was=b'],
+    'a b',
+  ],
   ['an answer is given a second time', [`${graded} was=a`, retake, `${retake} was=a`], 'a'],
   ['a new exam is added along with the answer', [graded, `${retake} was=a; d d.csv lab=1 was=none`], 'a new'],
   ['the answer outweighs the name', [printed, `${printed}; ${retake} was=a`], 'new a'],
