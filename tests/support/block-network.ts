@@ -2,7 +2,7 @@ import {
   constantLatency,
   deriveStream,
   randomRegular,
-  Simulation,
+  star,
   type LatencyModel,
   type SimulationOptions,
   type Topology,
@@ -13,14 +13,8 @@ import {
   type BlockMessage,
   type BlockPropagationOptions,
 } from '@peerlab/engine/protocols'
-import { recordReports, type Report } from './reports.ts'
-
-export interface SentBlockMessage {
-  readonly time: number
-  readonly from: number
-  readonly to: number
-  readonly message: BlockMessage
-}
+import { RecordedNetwork } from './network.ts'
+import { silent } from './nodes.ts'
 
 export interface BlockSetup {
   readonly seed?: number
@@ -29,49 +23,33 @@ export interface BlockSetup {
   /** Defaults to 10 ms on every link. */
   readonly latency?: LatencyModel
   readonly options?: BlockPropagationOptions | ((node: number) => BlockPropagationOptions)
-  /** Nodes that run the `others` protocol instead. */
+  /** Nodes that run the `others` protocol instead, which by default ignores every message. */
   readonly otherNodes?: readonly number[]
   readonly others?: SimulationOptions['protocol']
 }
 
-/** A test network of BlockPropagation nodes that records every message and report. */
-export class BlockNetwork {
-  readonly simulation: Simulation
+/** A test network of BlockPropagation nodes. */
+export class BlockNetwork extends RecordedNetwork<BlockMessage> {
   readonly nodes: (BlockPropagation | undefined)[] = []
-  readonly sent: SentBlockMessage[] = []
-  readonly reports: Report[]
 
-  constructor({ seed = 1, topology, latency, options = {}, otherNodes = [], others }: BlockSetup = {}) {
-    this.simulation = new Simulation({
+  constructor({ seed = 1, topology, latency, options = {}, otherNodes = [], others = silent }: BlockSetup = {}) {
+    super({
       seed,
       topology: topology ?? randomRegular(30, 4, deriveStream(seed, 'topology')),
       latency: latency ?? constantLatency(10),
       protocol: (host, node, incarnation) => {
-        if (otherNodes.includes(node)) return others!(host, node, incarnation)
+        if (otherNodes.includes(node)) return others(host, node, incarnation)
         const own = typeof options === 'function' ? options(node) : options
         this.nodes[node] = new BlockPropagation(host, own)
         return this.nodes[node]
       },
     })
-    this.reports = recordReports(this.simulation)
-    this.simulation.observe({
-      onSend: (time, from, to, message) => void this.sent.push({ time, from, to, message: message as BlockMessage }),
-    })
     this.simulation.runUntil(0)
-  }
-
-  runUntil(time: number): this {
-    this.simulation.runUntil(time)
-    return this
   }
 
   mine(node: number, size?: number): string {
     this.simulation.command(node, { type: 'mine', ...(size === undefined ? {} : { size }) })
     return this.reported('mined', node).at(-1)!.detail['id'] as string
-  }
-
-  inject(from: number, to: number, message: BlockMessage): void {
-    this.simulation.inject(from, to, message)
   }
 
   tip(node: number): { readonly id: string; readonly header: BlockHeader } {
@@ -83,18 +61,12 @@ export class BlockNetwork {
     return [...new Set(this.nodes.flatMap((node, i) => (node && this.simulation.isUp(i) ? [node.tip.id] : [])))]
   }
 
-  reported(event: string, node?: number): Report[] {
-    return this.reports.filter((report) => report.event === event && (node === undefined || report.node === node))
-  }
-
   /** Returns when the block first joined the node's active chain, or undefined if it never did. */
   connected(node: number, id: string): number | undefined {
     return this.reported('connected', node).find(({ detail }) => detail['id'] === id)?.time
   }
-
-  sentOf<T extends BlockMessage['type']>(
-    type: T,
-  ): (SentBlockMessage & { readonly message: BlockMessage & { readonly type: T } })[] {
-    return this.sent.filter(({ message }) => message.type === type) as never
-  }
 }
+
+/** Node 0 runs the protocol. Its only peer, node 1, sends nothing but what the test injects. */
+export const withSilentPeer = (options: BlockPropagationOptions = {}): BlockNetwork =>
+  new BlockNetwork({ topology: star(2), options, otherNodes: [1] })

@@ -4,13 +4,13 @@ import {
   topologyFromEdges,
   type Address,
   type Host,
-  type LatencyModel,
   type Message,
   type Protocol,
   type Topology,
 } from '@peerlab/engine'
 import { componentSizes } from '@peerlab/engine/measures'
 import { Discovery, type DiscoveryMessage, type DiscoveryOptions } from '@peerlab/engine/protocols'
+import type { NetworkOptions } from './network.ts'
 
 export interface DiscoveryNetwork {
   readonly simulation: Simulation
@@ -18,11 +18,8 @@ export interface DiscoveryNetwork {
   readonly nodes: readonly Discovery[]
 }
 
-export interface Setup extends DiscoveryOptions {
+export interface Setup extends DiscoveryOptions, Pick<NetworkOptions, 'seed' | 'topology' | 'latency'> {
   readonly size?: number
-  readonly seed?: number
-  readonly topology?: Topology
-  readonly latency?: LatencyModel
   /** Replaces the protocol at the given nodes. */
   readonly others?: ReadonlyMap<number, (host: Host<DiscoveryMessage>) => Protocol<DiscoveryMessage>>
 }
@@ -38,14 +35,8 @@ export function bootnodes(size: number, count = 1): Topology {
 }
 
 /** Starts a discovery network. By default, it has 60 nodes, with node 0 as the only bootnode. */
-export function discoveryNetwork({
-  size = 60,
-  seed = 1,
-  topology,
-  latency,
-  others,
-  ...options
-}: Setup = {}): DiscoveryNetwork {
+export function discoveryNetwork(setup: Setup = {}): DiscoveryNetwork {
+  const { size = 60, seed = 1, topology, latency, others, ...options } = setup
   const nodes: Discovery[] = []
   const simulation = new Simulation({
     seed,

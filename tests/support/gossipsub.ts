@@ -1,7 +1,6 @@
 import {
   deriveStream,
   randomRegular,
-  Simulation,
   uniformLatency,
   type Address,
   type Command,
@@ -13,14 +12,7 @@ import {
 } from '@peerlab/engine'
 import { Spread } from '@peerlab/engine/measures'
 import { GossipSub, type GossipSubMessage, type GossipSubOptions } from '@peerlab/engine/protocols'
-import { recordReports, type Report } from './reports.ts'
-
-export interface Sent {
-  readonly time: number
-  readonly from: number
-  readonly to: number
-  readonly message: GossipSubMessage
-}
+import { RecordedNetwork } from './network.ts'
 
 export interface Setup {
   readonly seed?: number
@@ -28,7 +20,7 @@ export interface Setup {
   readonly topology?: Topology
   /** If omitted, nodes use the protocol's defaults. */
   readonly options?: GossipSubOptions | ((node: number) => GossipSubOptions)
-  /** The protocol to run at `otherNodes`. */
+  /** The protocol to run at `otherNodes`. Defaults to {@link stubPeer}. */
   readonly others?: SimulationOptions['protocol']
   readonly otherNodes?: readonly number[]
   /** By default, bandwidth is unlimited. */
@@ -37,24 +29,21 @@ export interface Setup {
   readonly maxLatency?: number
 }
 
-/** A test network of GossipSub nodes that records every message and report. */
-export class GossipSubNetwork {
-  readonly simulation: Simulation
+/** A test network of GossipSub nodes. */
+export class GossipSubNetwork extends RecordedNetwork<GossipSubMessage> {
   /** The current instance at each node, or undefined if the node runs another protocol. */
   readonly nodes: (GossipSub | undefined)[] = []
   readonly spread: Spread
-  readonly sent: Sent[] = []
-  readonly reports: Report[]
 
-  constructor({ seed = 1, topology, options = {}, others, otherNodes = [], links, ...latency }: Setup = {}) {
-    const { minLatency = 20, maxLatency = 80 } = latency
-    this.simulation = new Simulation({
+  constructor({ seed = 1, topology, options = {}, otherNodes = [], links, ...rest }: Setup = {}) {
+    const { minLatency = 20, maxLatency = 80, others = stubPeer() } = rest
+    super({
       seed,
       topology: topology ?? randomRegular(60, 20, deriveStream(seed, 'topology')),
       latency: uniformLatency(minLatency, maxLatency),
       ...links,
       protocol: (host, node, incarnation) => {
-        if (otherNodes.includes(node)) return others!(host, node, incarnation)
+        if (otherNodes.includes(node)) return others(host, node, incarnation)
         const own = typeof options === 'function' ? options(node) : options
         this.nodes[node] = new GossipSub(host, own)
         return this.nodes[node]
@@ -62,20 +51,12 @@ export class GossipSubNetwork {
     })
     this.spread = new Spread(this.simulation.size)
     this.simulation.observe(this.spread)
-    this.reports = recordReports(this.simulation)
     this.simulation.observe({
-      onSend: (time, from, to, message) =>
-        void this.sent.push({ time, from, to, message: message as GossipSubMessage }),
       onDrop: (time, from, to, message, reason) => {
         // A packet that a network rule drops still counts as sent.
         if (reason !== 'receiver down') this.sent.push({ time, from, to, message: message as GossipSubMessage })
       },
     })
-  }
-
-  runUntil(time: number): this {
-    this.simulation.runUntil(time)
-    return this
   }
 
   publish(node: number, id: string, topic?: string): void {
@@ -85,11 +66,6 @@ export class GossipSubNetwork {
 
   command(node: number, command: Message & { readonly [field: string]: Data }): void {
     this.simulation.command(node, command)
-  }
-
-  /** Immediately sends a message on behalf of a node. */
-  inject(from: number, to: number, message: GossipSubMessage): void {
-    this.simulation.inject(from, to, message)
   }
 
   node(index: number): GossipSub {
@@ -118,14 +94,6 @@ export class GossipSubNetwork {
       times.forEach((time, node) => (holes += Number.isNaN(time) && this.simulation.isUp(node) ? 1 : 0))
     }
     return holes
-  }
-
-  reported(event: string, node?: number): Report[] {
-    return this.reports.filter((report) => report.event === event && (node === undefined || report.node === node))
-  }
-
-  sentOf<T extends GossipSubMessage['type']>(type: T): (Sent & { readonly message: GossipSubMessage & { type: T } })[] {
-    return this.sent.filter(({ message }) => message.type === type) as never
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Topology } from '@peerlab/engine'
+import { topologyFromEdges, type Topology } from '@peerlab/engine'
 import { distancesFrom } from '@peerlab/engine/measures'
 
 /** Returns the adjacency lists as plain arrays. */
@@ -33,4 +33,10 @@ export function edgeCount(topology: Topology): number {
 
 export function isConnected(topology: Topology): boolean {
   return distancesFrom(topology, 0).every((distance) => distance >= 0)
+}
+
+/** Returns a path graph, in which node i is linked to node i + 1. */
+export function line(size: number): Topology {
+  const edges = Array.from({ length: size - 1 }, (_, i) => [i, i + 1] as const)
+  return topologyFromEdges(size, edges)
 }

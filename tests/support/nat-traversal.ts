@@ -5,7 +5,6 @@ import {
   Simulation,
   type Address,
   type Endpoint,
-  type Message,
   type NatOptions,
   type NatSite,
   type SimulationOptions,
@@ -18,7 +17,7 @@ import {
   type HolePunchOptions,
   type RelayLimits,
 } from '@peerlab/engine/protocols'
-import { recordReports, type Report } from './reports.ts'
+import { recordReports, recordSent, type Report } from './reports.ts'
 
 /** The four NAT types from RFC 3489, expressed in RFC 4787's terms. */
 export const natKinds = {
@@ -30,14 +29,7 @@ export const natKinds = {
 
 export type NatKind = keyof typeof natKinds
 
-export interface Sent {
-  readonly time: number
-  readonly from: number
-  readonly to: number
-  readonly message: Message
-}
-
-/** Creates a simulation with NATs and records its reports, sent packets, and drops. */
+/** Creates a simulation with NATs and records its reports and sent packets. */
 export function natRun(options: {
   readonly sites: readonly Site[]
   readonly nats?: readonly NatSite[]
@@ -56,16 +48,11 @@ export function natRun(options: {
     protocol: protocol(internet),
   })
   const reports = recordReports(simulation)
-  const sent: Sent[] = []
-  const dropped: (Sent & { readonly reason: string })[] = []
-  simulation.observe({
-    onSend: (time, from, to, message) => void sent.push({ time, from, to, message }),
-    onDrop: (time, from, to, message, reason) => void dropped.push({ time, from, to, message, reason }),
-  })
+  const sent = recordSent(simulation)
   const reportsOf = (node: number, ...events: string[]): Report[] =>
     reports.filter((report) => report.node === node && events.includes(report.event))
   const at = (endpoint: Endpoint): Address => internet.intern(endpoint)
-  return { internet, simulation, reports, sent, dropped, reportsOf, at }
+  return { internet, simulation, reports, sent, reportsOf, at }
 }
 
 export const relayEndpoint: Endpoint = { ip: '1.0.0.1', port: 4001 }

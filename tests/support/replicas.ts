@@ -1,38 +1,17 @@
-import { complete, constantLatency, Simulation, type LatencyModel, type Topology } from '@peerlab/engine'
+import { complete, constantLatency, type Host } from '@peerlab/engine'
 import { AntiEntropy, digest, type AntiEntropyOptions, type StoreEntry } from '@peerlab/engine/protocols'
 import { expect } from 'vitest'
+import { startNetwork, type Network, type NetworkOptions } from './network.ts'
 
 export const period = 1000
 
-export interface Replicas {
-  readonly simulation: Simulation
-  /** Each node's current protocol instance. */
-  readonly nodes: readonly AntiEntropy[]
-}
-
-export interface Setup extends Partial<AntiEntropyOptions> {
-  readonly seed?: number
-  readonly topology?: Topology
-  readonly latency?: LatencyModel
-}
+export type Replicas = Network<AntiEntropy>
 
 /** Starts a group of replicas, by default ten in a full mesh. */
-export function replicas({
-  seed = 1,
-  topology = complete(10),
-  latency = constantLatency(20),
-  ...options
-}: Setup = {}): Replicas {
-  const nodes: AntiEntropy[] = []
-  const simulation = new Simulation({
-    seed,
-    topology,
-    latency,
-    strict: true,
-    protocol: (host, node) => (nodes[node] = new AntiEntropy(host, { period, timing: 'periodic', ...options })),
-  })
-  simulation.runUntil(0)
-  return { simulation, nodes }
+export function replicas(setup: NetworkOptions & Partial<AntiEntropyOptions> = {}): Replicas {
+  const { seed = 1, topology = complete(10), latency = constantLatency(20), ...options } = setup
+  const create = (host: Host) => new AntiEntropy(host, { period, timing: 'periodic', ...options })
+  return startNetwork(create, { seed, topology, latency, strict: true })
 }
 
 export function put({ simulation }: Replicas, node: number, key: string, value: string): boolean {

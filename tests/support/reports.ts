@@ -1,4 +1,4 @@
-import type { Data, Simulation } from '@peerlab/engine'
+import type { Data, Message, Simulation } from '@peerlab/engine'
 
 type Fields = Readonly<Record<string, Data>>
 
@@ -28,4 +28,18 @@ export function recordEvents(simulation: Simulation, node?: number): string[] {
     },
   })
   return events
+}
+
+export interface Sent<M = Message> {
+  readonly time: number
+  readonly from: number
+  readonly to: number
+  readonly message: M
+}
+
+/** Returns a live list of the messages that the nodes send from now on. */
+export function recordSent<M = Message>(simulation: Simulation): Sent<M>[] {
+  const sent: Sent<M>[] = []
+  simulation.observe({ onSend: (time, from, to, message) => void sent.push({ time, from, to, message: message as M }) })
+  return sent
 }

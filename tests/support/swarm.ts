@@ -1,11 +1,9 @@
 import {
   complete,
   constantLatency,
-  Simulation,
   type Bandwidth,
   type Host,
   type LatencyModel,
-  type Message,
   type SimulationOptions,
   type Topology,
 } from '@peerlab/engine'
@@ -14,11 +12,11 @@ import {
   PieceExchange,
   randomFile,
   type InitialPieces,
-  type Metainfo,
   type PieceExchangeOptions,
   type PieceMessage,
 } from '@peerlab/engine/protocols'
-import { recordReports, type Report } from './reports.ts'
+import { RecordedNetwork } from './network.ts'
+import { silent } from './nodes.ts'
 
 export interface SwarmSetup {
   readonly seed?: number
@@ -38,76 +36,50 @@ export interface SwarmSetup {
   /** Defaults to 10 ms on every link. */
   readonly latency?: LatencyModel
   readonly bandwidth?: (node: number) => Bandwidth
-  /** Nodes that run the `others` protocol instead of PieceExchange. */
+  /** Limits each uplink, in bytes per second, and tells the node about it. */
+  readonly uploadRate?: number | ((node: number) => number)
+  /** Nodes that run the `others` protocol instead of PieceExchange, which by default ignores every message. */
   readonly otherNodes?: readonly number[]
-  readonly others?: (metainfo: Metainfo) => SimulationOptions['protocol']
+  readonly others?: SimulationOptions['protocol']
 }
 
-/** A swarm of PieceExchange nodes that share one file. It records every report and sent message. */
-export class SwarmNetwork {
-  readonly simulation: Simulation
+/** A swarm of PieceExchange nodes that share one file. */
+export class SwarmNetwork extends RecordedNetwork<PieceMessage> {
   readonly file: readonly Uint8Array[]
-  readonly metainfo: Metainfo
   /** Each node's most recent instance. */
   readonly nodes: PieceExchange[] = []
   readonly #hosts: Host[] = []
-  readonly reports: Report[]
-  readonly sent: {
-    readonly time: number
-    readonly from: number
-    readonly to: number
-    readonly message: PieceMessage
-  }[] = []
 
   constructor(setup: SwarmSetup = {}) {
     const { seed = 1, size = 6, pieces = 20, pieceLength = 100, seeds = [0], options = {} } = setup
-    const { otherNodes = [], others, latency = constantLatency(10), topology = complete(size), bandwidth } = setup
-    this.file = setup.file ?? randomFile({ seed, pieceLength, pieces })
-    this.metainfo = metainfoOf(this.file)
-    const other = others?.(this.metainfo)
-    this.simulation = new Simulation({
+    const { otherNodes = [], others = silent, latency = constantLatency(10), uploadRate } = setup
+    const rateOf = typeof uploadRate === 'number' ? () => uploadRate : uploadRate
+    const bandwidth = rateOf ? (node: number) => ({ up: rateOf(node), down: Infinity }) : setup.bandwidth
+    const file = setup.file ?? randomFile({ seed, pieceLength, pieces })
+    const metainfo = metainfoOf(file)
+    super({
       seed,
-      topology,
+      topology: setup.topology ?? complete(size),
       latency,
       ...(bandwidth && { bandwidth }),
       protocol: (host, node, incarnation) => {
         this.#hosts[node] = host
-        if (otherNodes.includes(node)) return other!(host, node, incarnation)
+        if (otherNodes.includes(node)) return others(host, node, incarnation)
         this.nodes[node] = new PieceExchange(host, {
-          metainfo: this.metainfo,
-          ...(seeds.includes(node) && { pieces: this.file }),
-          ...(typeof options === 'function' ? options(node, this.file) : options),
+          metainfo,
+          ...(rateOf && { uploadRate: rateOf(node) }),
+          ...(seeds.includes(node) && { pieces: file }),
+          ...(typeof options === 'function' ? options(node, file) : options),
         })
         return this.nodes[node]
       },
     })
-    this.reports = recordReports(this.simulation)
-    this.simulation.observe({
-      onSend: (time, from, to, message) => void this.sent.push({ time, from, to, message: message as PieceMessage }),
-    })
+    this.file = file
     this.simulation.runUntil(0)
-  }
-
-  runUntil(time: number): this {
-    this.simulation.runUntil(time)
-    return this
   }
 
   storageOf(node: number): Host['storage'] {
     return this.#hosts[node]!.storage
-  }
-
-  inject(from: number, to: number, message: Message): this {
-    this.simulation.inject(from, to, message)
-    return this
-  }
-
-  reported(event: string, node?: number): Report[] {
-    return this.reports.filter((report) => report.event === event && (node === undefined || report.node === node))
-  }
-
-  sentOf<T extends PieceMessage['type']>(type: T): (typeof this.sent)[number][] {
-    return this.sent.filter(({ message }) => message.type === type)
   }
 
   /** The number of pieces that each node holds. */

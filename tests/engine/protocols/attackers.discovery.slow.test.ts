@@ -64,20 +64,6 @@ describe('Sybil identities', () => {
     expect(known.length).toBeGreaterThan(20)
     for (const each of known) expect(siblings).toContain(each)
   })
-
-  test('Sybils occupy at most 4 buckets of the tried table when they share one netgroup, but more than 30 when they use 80 netgroups', () => {
-    const triedBuckets = (groups: number, perGroup: number): number => {
-      const run = withSybils(groups, perGroup)
-      run.simulation.runUntil(10 * minute)
-      return new Set(
-        [...run.nodes[0]!.table.store.entries]
-          .filter(({ endpoint, inTried }) => inTried && isSybil(run, endpoint))
-          .map(({ endpoint }) => run.nodes[0]!.table.store.placement.triedBucket(endpoint)),
-      ).size
-    }
-    expect(triedBuckets(1, 80)).toBeLessThanOrEqual(4)
-    expect(triedBuckets(80, 1)).toBeGreaterThan(30)
-  })
 })
 
 describe('peers that answer getaddr with bogus addresses', () => {

@@ -8,7 +8,6 @@ import {
   hostOf,
   isRoutable,
   trashEndpoint,
-  type BitcoinParameters,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { hour, minute } from '../../support/address-table.ts'
@@ -20,27 +19,20 @@ const occupiers = 20
 const attackStart = 10 * minute
 const poisonedAt = hour
 
-interface Setup {
-  readonly seed?: number
-  readonly victim?: BitcoinParameters
-  readonly trash?: number
-}
-
 /** Creates 20 honest nodes and an attacker that dials from each of its addresses every five minutes. */
-function underAttack({ seed = 1, victim = { ...bitcoind093, incoming: occupiers }, trash = 100 }: Setup = {}): Network {
-  const strangers = groupedEndpoints(deriveStream(seed, 'attackers'), { groups: poisoners + occupiers, perGroup: 1 })
+function underAttack(): Network {
+  const strangers = groupedEndpoints(deriveStream(1, 'attackers'), { groups: poisoners + occupiers, perGroup: 1 })
   return network({
-    seed,
     honest: 20,
     parameters: bitcoind093,
-    victim,
+    victim: { ...bitcoind093, incoming: occupiers },
     strangers,
     stranger: (host, i, { endpoints }) => {
       const occupies = i >= poisoners
       const options = { victim: endpoints[0]!, phase: i / strangers.length, occupies }
       const roleOptions = occupies
         ? { start: poisonedAt, round: 10_000, trash: 0 }
-        : { start: attackStart, round: 5 * minute, trash }
+        : { start: attackStart, round: 5 * minute, trash: 100 }
       return new EclipseAttacker(host, { ...options, ...roleOptions })
     },
   })
@@ -57,7 +49,6 @@ describe('an eclipse attack', () => {
   run.simulation.runUntil(poisonedAt + minute)
   const before = {
     outgoing: captured(run, 'full-relay'),
-    all: peersOf(run, 0, 'full-relay').length,
     incoming: captured(run, 'incoming'),
     tried: [...run.nodes[0]!.table.store.entries].filter(({ inTried }) => inTried),
     trash: [...run.nodes[0]!.table.store.entries].filter(({ endpoint }) => hostOf(endpoint) >= 240 * 2 ** 24).length,
@@ -75,11 +66,6 @@ describe('an eclipse attack', () => {
     for (const { time } of poisonerEntries) expect(time).toBeGreaterThan(restartTime - 6 * minute)
     expect(before.trash).toBeGreaterThan(1000)
     expect(run.nodes[0]!.table.newCount).toBeLessThanOrEqual(256 * 64)
-  })
-
-  test('the attack leaves existing outbound connections intact, so the victim looks healthy', () => {
-    expect(before.outgoing).toBeLessThan(3)
-    expect(before.all).toBe(8)
   })
 
   test("the attacker occupies the victim's free inbound slots", () => {

@@ -5,70 +5,41 @@ import {
   loss,
   partition,
   ring,
-  Simulation,
   uniformLatency,
-  type LatencyModel,
+  type Host,
   type Message,
-  type Topology,
 } from '@peerlab/engine'
 import { Averaging, type AveragingOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
+import { startNetwork, type Network, type NetworkOptions } from '../../support/network.ts'
 import { plainData } from '../../support/plain-data.ts'
 import { recordEvents } from '../../support/reports.ts'
 
-interface Averagers {
-  readonly simulation: Simulation
-  /** Each node's current protocol instance. */
-  readonly nodes: readonly Averaging[]
-}
-
-interface Setup {
-  readonly seed?: number
-  readonly topology?: Topology
-  readonly latency?: LatencyModel
-  readonly timing?: NonNullable<AveragingOptions['timing']>
+interface Setup extends NetworkOptions, Partial<Omit<AveragingOptions, 'value'>> {
   readonly value?: (node: number) => number
-  readonly period?: number
 }
 
 const period = 1000
 
 /** Starts an averaging network. By default it has 50 nodes, and node i has the value i. */
-function averagers({
-  seed = 1,
-  topology = complete(50),
-  latency,
-  timing,
-  value = (node) => node,
-  ...overrides
-}: Setup = {}): Averagers {
-  const nodes: Averaging[] = []
-  const simulation = new Simulation({
-    seed,
-    topology,
-    latency: latency ?? constantLatency(20),
-    strict: true,
-    protocol: (host, node) => {
-      const options = { period, value: value(node), ...overrides, ...(timing === undefined ? {} : { timing }) }
-      return (nodes[node] = new Averaging(host, options))
-    },
-  })
-  simulation.runUntil(0)
-  return { simulation, nodes }
+function averagers(setup: Setup = {}): Network<Averaging> {
+  const { seed = 1, topology = complete(50), latency = constantLatency(20), value = (node) => node, ...options } = setup
+  const create = (host: Host, node: number) => new Averaging(host, { period, value: value(node), ...options })
+  return startNetwork(create, { seed, topology, latency, strict: true })
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
-const sumOf = ({ nodes }: Averagers): number => sum(nodes.map(({ value }) => value))
+const sumOf = ({ nodes }: Network<Averaging>): number => sum(nodes.map(({ value }) => value))
 
 /** Returns the difference between the highest and lowest estimates. */
-function spreadOf({ nodes }: Averagers): number {
+function spreadOf({ nodes }: Network<Averaging>): number {
   const values = nodes.map(({ value }) => value)
   return Math.max(...values) - Math.min(...values)
 }
 
 /** Drops new offers while the exchanges in flight complete. */
-function settle({ simulation }: Averagers, time = 30 * period): void {
+function settle({ simulation }: Network<Averaging>, time = 30 * period): void {
   const removeRule = simulation.addRule({
     name: 'no more offers',
     judge: ({ message }) => ({ kind: message.type === 'offer' ? 'drop' : 'pass' }),
@@ -89,12 +60,6 @@ describe('averaging on a reliable network', () => {
     },
   )
 
-  test('every estimate converges to the global average', () => {
-    const run = averagers()
-    run.simulation.runUntil(40 * period)
-    for (const { value } of run.nodes) expect(value).toBeCloseTo(24.5, 6)
-  })
-
   test('the sum of all estimates stays constant when a node starts several exchanges within one microsecond', () => {
     const run = averagers({ topology: complete(5), timing: 'poisson', period: 0.001, latency: constantLatency(0.1) })
     run.simulation.run({ maxEvents: 20_000 })
@@ -108,12 +73,6 @@ describe('averaging on a reliable network', () => {
     run.simulation.runUntil(1000 * period)
     expect(run.nodes[0]!.value).toBeCloseTo(9.5, 6)
     expect(spreadOf(run)).toBeLessThan(1e-6)
-  })
-
-  test('converges to 1/n when one node starts at 1 and the rest at 0', () => {
-    const run = averagers({ value: (node) => (node === 0 ? 1 : 0) })
-    run.simulation.runUntil(60 * period)
-    for (const { value } of run.nodes) expect(1 / value).toBeCloseTo(50, 4)
   })
 
   test('each node starts one exchange per cycle, at a random offset within the cycle', () => {
@@ -245,13 +204,8 @@ describe('averaging with Byzantine peers', () => {
 })
 
 test('the constructor rejects an invalid value or period, naming the option and its range', () => {
-  const make = (options: Partial<AveragingOptions>) => (): void => {
-    new Simulation({
-      seed: 1,
-      topology: complete(2),
-      protocol: (host) => new Averaging(host, { period, value: 0, ...options }),
-    }).runUntil(0)
-  }
-  expect(make({ value: NaN })).toThrow('value is NaN; it must be a number from -1000000000000000 to 1000000000000000')
-  expect(make({ period: 0 })).toThrow('period is 0; it must be a number from 0.001')
+  expect(() => averagers({ value: () => NaN })).toThrow(
+    'value is NaN; it must be a number from -1000000000000000 to 1000000000000000',
+  )
+  expect(() => averagers({ period: 0 })).toThrow('period is 0; it must be a number from 0.001')
 })

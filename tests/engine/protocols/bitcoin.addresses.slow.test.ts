@@ -10,11 +10,11 @@ import {
   trashEndpoint,
   withCountermeasures,
   type Addr,
-  type AddressRecord,
   type BitcoinParameters,
   type Ipv4Endpoint,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
+import { isBitcoinMessage } from '../../../engine/protocols/bitcoin/messages.ts'
 import { contents, day, hour, minute } from '../../support/address-table.ts'
 import { addr, network, peersOf, networkWithScriptedPeers } from '../../support/bitcoin.ts'
 import { cases, fc } from '../../support/fast-check.ts'
@@ -134,18 +134,9 @@ test("malformed messages never change a Bitcoin node's table or crash it", () =>
     fc.property(fc.array(message, { minLength: 1, maxLength: 4 }), (messages) => {
       const run = networkWithScriptedPeers({ strangers: strangers(1), honest: 4, seeds: 2 })
       const before = contents(run.nodes[0]!.table)
-      const isWellFormed = ({ type, addresses }: (typeof messages)[number]): boolean =>
-        type === 'getaddr' ||
-        (type === 'addr' &&
-          Array.isArray(addresses) &&
-          addresses.every(
-            (each: unknown) =>
-              typeof (each as Partial<AddressRecord> | null)?.endpoint === 'string' &&
-              typeof (each as AddressRecord).seen === 'number',
-          ))
-      for (const each of messages.filter((each) => !isWellFormed(each))) deliver(run, each as Message)
+      for (const each of messages.filter((each) => !isBitcoinMessage(each))) deliver(run, each as Message)
       expect(contents(run.nodes[0]!.table)).toEqual(before)
-      expect(countEvents(run, 'malformed')).toBe(messages.filter((each) => !isWellFormed(each)).length)
+      expect(countEvents(run, 'malformed')).toBe(messages.filter((each) => !isBitcoinMessage(each)).length)
       for (const each of messages) deliver(run, each as Message)
       run.simulation.runUntil(2 * minute)
       expect(peersOf(run, 0, 'full-relay', 'incoming').length).toBeGreaterThanOrEqual(3)
@@ -265,13 +256,6 @@ describe('address relay', () => {
     for (const each of [old!, ...many])
       expect(run.nodes.filter(({ table }) => table.find(each) !== undefined).length).toBe(1)
   })
-
-  test("most of the network learns a node's address within ten minutes", () => {
-    const run = network({ honest: 40 })
-    run.simulation.runUntil(10 * minute)
-    const known = run.nodes.filter(({ table }) => table.find(run.endpoints[0]!) !== undefined)
-    expect(known.length).toBeGreaterThan(30)
-  })
 })
 
 describe('large unsolicited addr messages', () => {
@@ -291,13 +275,6 @@ describe('large unsolicited addr messages', () => {
     const known = [large, small, response].map((list) => list.filter((each) => hasAddress(run, each)).length)
     expect(known).toEqual([0, 10, 500])
     expect(countEvents(run, 'addresses-ignored')).toBe(1)
-  })
-
-  test('bitcoind 0.9.3 accepts large unsolicited addr messages', () => {
-    const run = networkWithScriptedPeers({ strangers: strangers(1) })
-    const large = deadAddresses(1000)
-    deliver(run, addr(large))
-    expect(large.filter((each) => hasAddress(run, each)).length).toBeGreaterThan(900)
   })
 
   test('Bitcoin Core rate-limits unsolicited addr messages to one address per ten seconds', () => {

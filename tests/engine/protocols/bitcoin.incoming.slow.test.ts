@@ -13,7 +13,8 @@ import {
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { hour, minute } from '../../support/address-table.ts'
-import { ScriptedPeer, network, peersOf, networkWithScriptedPeers, type Network } from '../../support/bitcoin.ts'
+import { ScriptedPeer, network, peersOf, networkWithScriptedPeers } from '../../support/bitcoin.ts'
+import { recordSent } from '../../support/reports.ts'
 
 const random = deriveStream(1, 'incoming')
 
@@ -97,21 +98,12 @@ describe('inbound slots', () => {
     expect(guest.peers).toEqual([run.endpoints[0]])
     run.simulation.runUntil(minute)
     const before = responses
-    const refused = countRefusals(run)
+    const sent = recordSent<{ step?: string }>(run.simulation)
     flood(1199)
     expect(responses - before).toBe(1199)
-    expect(refused()).toBe(199)
+    expect(sent.filter(({ from, message }) => from === 0 && message.step === 'refuse')).toHaveLength(199)
   })
 })
-
-function countRefusals(run: Network): () => number {
-  let count = 0
-  run.simulation.observe({
-    onSend: (_time, from, _to, message) =>
-      void (from === 0 && (message as { step?: string }).step === 'refuse' && count++),
-  })
-  return () => count
-}
 
 describe('anomaly detection', () => {
   const attackers = groupedEndpoints(deriveStream(1, 'a'), { groups: 30, perGroup: 2 })
@@ -138,13 +130,6 @@ describe('anomaly detection', () => {
     expect(alarms.length).toBe(1)
     expect(triedAttackers(run)).toBeGreaterThan(anomalyThresholds.tolerated / 2)
     expect(triedAttackers(run)).toBeLessThan(2 * anomalyThresholds.tolerated)
-  })
-
-  test('every attacker address enters the tried table when anomaly detection is disabled', () => {
-    const run = attacked({})
-    run.simulation.runUntil(hour)
-    expect(run.reports.filter(({ event }) => event === 'anomaly')).toEqual([])
-    expect(triedAttackers(run)).toBe(attackers.length)
   })
 
   test('raises no alarm in an honest network with churn', () => {

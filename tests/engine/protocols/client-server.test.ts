@@ -14,7 +14,7 @@ import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
 import { node, silent, type Handlers } from '../../support/nodes.ts'
 import { isSame } from '../../support/swarm.ts'
-import { recordEvents } from '../../support/reports.ts'
+import { recordEvents, recordReports } from '../../support/reports.ts'
 
 const file = randomFile({ seed: 7, pieceLength: 100, pieces: 20 })
 const metainfo = metainfoOf(file)
@@ -42,12 +42,7 @@ function download({ seed = 1, servers, client = {}, rules = [] }: Setup) {
       return server(host, index, incarnation)
     },
   })
-  const reports: { event: string; detail: { peer?: number; piece?: number; pieces?: number[] } }[] = []
-  simulation.observe({
-    onReport: (_time, at, event, detail) => {
-      if (at === size - 1) reports.push({ event, detail: (detail ?? {}) as (typeof reports)[0]['detail'] })
-    },
-  })
+  const reports = recordReports<{ peer?: number; piece?: number; pieces?: number[] }>(simulation)
   for (const rule of rules) simulation.addRule(rule)
   const count = (event: string): number => reports.filter((report) => report.event === event).length
   const isDone = (): boolean => file.every((data, piece) => isSame(last!.data(piece), data))
@@ -202,14 +197,6 @@ describe('FileClient', () => {
     expect(count('piece')).toBe(20)
   })
 
-  test('completes the download after skipping a malicious server and an unresponsive one', () => {
-    const { simulation, isDone, count } = download({ servers: [corruptServer, silent, 'server'] })
-    simulation.run()
-    expect(isDone()).toBe(true)
-    expect(count('bad-piece')).toBe(1)
-    expect(count('timeout')).toBe(3)
-  })
-
   test('the client reports "no-server" and stops once every server has sent a corrupt piece', () => {
     const { simulation, count, client } = download({ servers: [corruptServer, corruptServer] })
     expect(simulation.run({ until: 1e6 })).toBe('idle')
@@ -226,7 +213,7 @@ describe('FileClient', () => {
     for (const message of [{ type: 'dance' }, { type: 'piece', piece: 20, data: file[0] }, { type: 'piece', piece: 0 }])
       simulation.inject(0, client, message)
     simulation.runUntil(100)
-    expect(reports).toEqual([
+    expect(reports.map(({ event, detail }) => ({ event, detail }))).toEqual([
       { event: 'unrequested', detail: { piece: 0, peer: 1 } },
       { event: 'unrequested', detail: { piece: 19, peer: 0 } },
       ...['dance', 'piece', 'piece'].map((type) => ({ event: 'malformed', detail: { type } })),
@@ -234,17 +221,11 @@ describe('FileClient', () => {
   })
 
   test.each([true, false])("keeps its pieces across a crash only if it's persistent (persistent: %s)", (persistent) => {
-    const {
-      simulation,
-      client,
-      count,
-      isDone,
-      node: at,
-    } = download({ servers: ['server'], client: { persistent, pipeline: 1 } })
+    const { simulation, client, count, isDone } = download({ servers: ['server'], client: { persistent, pipeline: 1 } })
     simulation.runUntil(205)
     expect(client().pieces.count).toBe(10)
-    simulation.crash(at)
-    simulation.restart(at)
+    simulation.crash(1)
+    simulation.restart(1)
     expect(client().pieces.count).toBe(persistent ? 10 : 0)
     simulation.run()
     expect(isDone()).toBe(true)

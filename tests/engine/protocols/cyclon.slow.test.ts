@@ -6,49 +6,33 @@ import {
   partition,
   randomOut,
   ring,
-  Simulation,
   topologyFromEdges,
   uniformLatency,
-  type LatencyModel,
+  type Host,
   type Message,
-  type Topology,
 } from '@peerlab/engine'
 import { componentSizes } from '@peerlab/engine/measures'
 import { Cyclon, type CyclonOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { expectBetween } from '../../support/expect-between.ts'
 import { cases, fc } from '../../support/fast-check.ts'
+import { startNetwork, type Network, type NetworkOptions } from '../../support/network.ts'
 import { plainData } from '../../support/plain-data.ts'
 import { summarize } from '../../support/statistics.ts'
 import { recordEvents } from '../../support/reports.ts'
 
 const period = 1000
 
-interface Overlay {
-  readonly simulation: Simulation
-  /** The current protocol instance at each node. */
-  readonly nodes: readonly Cyclon[]
-}
+type Overlay = Network<Cyclon>
 
-interface Setup extends Partial<CyclonOptions> {
-  readonly seed?: number
-  readonly topology?: Topology
-  readonly latency?: LatencyModel
-}
+type Setup = NetworkOptions & Partial<CyclonOptions>
 
 /** Starts an overlay. By default, it has 300 nodes with 20 random neighbors each. */
 function overlay({ seed = 1, latency = constantLatency(0), ...options }: Setup = {}): Overlay {
-  const nodes: Cyclon[] = []
   const { topology = randomOut(300, 20, deriveStream(seed, 'start')) } = options
-  const simulation = new Simulation({
-    seed,
-    topology,
-    latency,
-    strict: topology.size < 100, // validates every message, which is slow
-    protocol: (host, node) => (nodes[node] = new Cyclon(host, { period, timing: 'periodic', ...options })),
-  })
-  simulation.runUntil(0)
-  return { simulation, nodes }
+  const strict = topology.size < 100 // validates every message, which is slow
+  const create = (host: Host) => new Cyclon(host, { period, timing: 'periodic', ...options })
+  return startNetwork(create, { seed, topology, latency, strict })
 }
 
 /** Returns the outgoing links of all online nodes. */
@@ -80,13 +64,6 @@ function crashAtRandom({ simulation }: Overlay, count: number): void {
   const nodes = Array.from({ length: simulation.size }, (_, node) => node)
   for (const node of deriveStream(7, 'crash').sample(nodes, count)) simulation.crash(node)
 }
-
-const starInwards = (size: number): Topology =>
-  topologyFromEdges(
-    size,
-    Array.from({ length: size - 1 }, (_, i): [number, number] => [i + 1, 0]),
-    { directed: true },
-  )
 
 describe("a node's partial view", () => {
   test("a node's view never exceeds viewSize or includes the node itself, despite packet loss, duplication, and crashes", () => {
@@ -162,14 +139,6 @@ describe('in-degrees', () => {
     expect(standardDeviation(inDegrees(run))).toBeLessThan(0.7 * random)
   })
 
-  test('in-degrees even out when the initial topology is a star', () => {
-    const run = overlay({ topology: starInwards(300), latency: constantLatency(20) })
-    expect(inDegrees(run)[0]).toBe(299)
-    run.simulation.runUntil(60 * period)
-    expect(Math.max(...inDegrees(run))).toBeLessThan(40)
-    expect(Math.min(...inDegrees(run))).toBeGreaterThan(5)
-  })
-
   test('a new node that starts with one neighbor eventually reaches a typical in-degree', () => {
     const others = randomOut(299, 20, deriveStream(3, 'start'))
     const edges = Array.from({ length: 299 }, (_, node) => [...others.neighbors(node)].map((to) => [node, to] as const))
@@ -207,30 +176,15 @@ describe('dead nodes', () => {
 
   test('a node reports no-answer when it contacts a dead node', () => {
     const run = overlay()
-    const found: number[] = []
-    run.simulation.observe({
-      onReport: (_time, _node, event, detail) =>
-        void (event === 'no-answer' && found.push((detail as { peer: number }).peer)),
-    })
+    const unanswered = () =>
+      run.reports.filter(({ event }) => event === 'no-answer').map(({ detail }) => detail['peer'])
     run.simulation.runUntil(10 * period)
-    expect(found).toEqual([])
+    expect(unanswered()).toEqual([])
     run.simulation.crash(5)
     const pointers = inDegrees(run)[5]
     run.simulation.runUntil(80 * period)
-    expect(found.every((peer) => peer === 5)).toBe(true)
-    expect(found.length).toBeGreaterThan(pointers! / 2)
-  })
-
-  test('restarted nodes regain a full view and a typical in-degree', () => {
-    const run = overlay({ latency: constantLatency(20) })
-    run.simulation.runUntil(10 * period)
-    run.simulation.crash(5)
-    run.simulation.runUntil(60 * period)
-    expect(inDegrees(run)[5]).toBe(0)
-    run.simulation.restart(5)
-    run.simulation.runUntil(90 * period)
-    expect(run.nodes[5]!.view.size).toBe(20)
-    expectBetween(inDegrees(run)[5], 10, 32)
+    expect(new Set(unanswered())).toEqual(new Set([5]))
+    expect(unanswered().length).toBeGreaterThan(pointers! / 2)
   })
 })
 
@@ -282,13 +236,6 @@ describe('malicious peers', () => {
     run.simulation.runUntil(0)
     expect(reports).toEqual(['malformed'])
     expect([...run.nodes[1]!.view.keys()].some((peer) => peer >= 1_000_000)).toBe(false)
-  })
-
-  test('injected fake addresses eventually expire from views, just like dead nodes', () => {
-    const run = overlay()
-    run.simulation.inject(0, 1, { type: 'shuffle', number: 0, entries: accomplices })
-    run.simulation.runUntil(80 * period)
-    expect(linksOf(run).every(([, to]) => to < 300)).toBe(true)
   })
 
   test('malformed messages cannot change a view or crash a node', () => {

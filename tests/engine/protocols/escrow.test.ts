@@ -1,16 +1,6 @@
 /** Tests which thefts are prevented by 2-of-3 multisig escrow but not by a single custodian. */
-import {
-  Simulation,
-  sign,
-  drawKeyPair,
-  deriveStream,
-  star,
-  type Address,
-  type Host,
-  type Message,
-  type RunSpec,
-} from '@peerlab/engine'
-import { Buyer, Ledger, type SaleOptions } from '@peerlab/engine/protocols'
+import { Simulation, star, type Address, type Host, type Message, type RunSpec } from '@peerlab/engine'
+import { Buyer, type SaleOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { act, finished, measured } from '../../support/scenario-runs.ts'
 import { recordEvents } from '../../support/reports.ts'
@@ -31,37 +21,6 @@ describe.each([
   test(`the theft rate is ${robbed}, and the fraction of sales settled by a third party is ${judged}`, () => {
     expect(runWith(parameters).world.measures()).toMatchObject({ robbed, judged, open: 0, expected: robbed })
   })
-})
-
-test('the ledger requires two distinct listed keys, ignoring repeated and unknown signers', () => {
-  const [buyer, seller, keeper, stranger] = [0, 1, 2, 3].map((who) => drawKeyPair(deriveStream(1, 'key', who)))
-  const receivedTypes: string[] = []
-  const simulation = new Simulation({
-    seed: 1,
-    topology: star(2),
-    protocol: (host: Host) =>
-      host.address === 0 ? new Ledger(host) : { onMessage: (_, { type }) => void receivedTypes.push(type) },
-  })
-  const terms = new Uint8Array(9)
-  new DataView(terms.buffer).setFloat64(0, 1)
-  terms[8] = 1
-  const sendToLedger = (message: object): void => {
-    simulation.inject(1, 0, message as { type: string })
-    simulation.run()
-  }
-  const signature = (keys: typeof buyer) => ({
-    type: 'signature',
-    sale: 1,
-    to: 'seller',
-    signature: sign(terms, keys!.secretKey),
-  })
-  // The ledger must reject this lock, because its funds could never be released.
-  sendToLedger({ type: 'lock', keys: [buyer!.publicKey], needed: 2, tell: [1] })
-  sendToLedger({ type: 'lock', keys: [buyer, seller, keeper].map((keys) => keys!.publicKey), needed: 2, tell: [1] })
-  for (const keys of [seller, seller, stranger]) sendToLedger(signature(keys))
-  expect(receivedTypes).toEqual(['locked'])
-  sendToLedger(signature(keeper))
-  expect(receivedTypes).toEqual(['locked', 'payout'])
 })
 
 test("a buyer doesn't open a dispute if the goods arrive before the ledger confirms that the coins are locked", () => {

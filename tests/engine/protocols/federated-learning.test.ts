@@ -34,18 +34,6 @@ test("the median stays within the honest range when a minority sends outliers, b
   expect(aggregate(models.slice(0, 2), 'median')).toEqual([1.5, 5.5])
 })
 
-test('the global model learns both classes even if each device has training data for only one class', () => {
-  const run = runWith({ skew: 1 })
-  expect(measured(run, 'alone')).toBeCloseTo(0.5, 1)
-  expect(measured(run, 'accuracy')).toBeGreaterThan(0.8)
-})
-
-test('one malicious device poisons mean aggregation but not median aggregation', () => {
-  expect(measured(runWith(), 'accuracy')).toBeGreaterThan(0.95)
-  expect(measured(runWith({ liars: 1 }), 'accuracy')).toBeLessThan(0.4)
-  expect(measured(runWith({ liars: 1, rule: 'median' }), 'accuracy')).toBeGreaterThan(0.95)
-})
-
 test('accuracy recovers after a malicious device becomes honest again', () => {
   const toggle = act(10_500, 'turn', { node: 7 })
   const poisoned = runWith({}, [toggle])

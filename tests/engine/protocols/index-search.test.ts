@@ -1,20 +1,8 @@
 /** Tests index-based search on networks that are small enough to count every packet. */
-import {
-  constantLatency,
-  ring,
-  Simulation,
-  star,
-  topologyFromEdges,
-  type Address,
-  type Host,
-  type Message,
-  type Topology,
-} from '@peerlab/engine'
+import { ring, star, topologyFromEdges, type Address, type Host, type Message, type Topology } from '@peerlab/engine'
 import { IndexSearch, type IndexSearchOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { recordReports, type Report } from '../../support/reports.ts'
-
-type Detail = { readonly id?: string; readonly holders?: readonly number[] }
+import { startNetwork } from '../../support/network.ts'
 
 /** Starts a network with 10 ms links. By default, node i shares `item i`. */
 function network(
@@ -22,23 +10,19 @@ function network(
   isIndex: (node: number) => boolean,
   { ttl = 7, items = (node) => [`item ${node}`] }: { ttl?: number; items?: (node: number) => string[] } = {},
 ) {
-  const simulation = new Simulation({
-    seed: 1,
-    topology,
-    latency: constantLatency(10),
-    protocol: (host, node) => new IndexSearch(host, { items: items(node), isIndex: isIndex(node), ttl }),
-  })
-  const reports = recordReports<Detail>(simulation)
+  const create = (host: Host, node: number) =>
+    new IndexSearch(host, { items: items(node), isIndex: isIndex(node), ttl })
+  const { simulation, reports } = startNetwork(create, { topology })
   const search = (node: number, item: string, id = 's'): void =>
     void simulation.command(node, { type: 'search', id, item })
   simulation.runUntil(1)
-  const reportsOf = (event: string): Report<Detail>[] => reports.filter((report) => report.event === event)
-  return { simulation, reports, search, of: reportsOf }
+  const reportsOf = (event: string) => reports.filter((report) => report.event === event)
+  return { simulation, reports, search, reportsOf }
 }
 
 describe('central index', () => {
   test('answers a query in one round trip without contacting other nodes', () => {
-    const { simulation, search, of: reportsOf } = network(star(5), (node) => node === 0)
+    const { simulation, search, reportsOf } = network(star(5), (node) => node === 0)
     simulation.runUntil(1000)
     const { sent } = simulation.packets
     search(1, 'item 3')
@@ -48,7 +32,7 @@ describe('central index', () => {
   })
 
   test("the central index removes a leaf node's entries after the leaf fails to send three periodic announcements", () => {
-    const { simulation, search, of: reportsOf } = network(star(5), (node) => node === 0)
+    const { simulation, search, reportsOf } = network(star(5), (node) => node === 0)
     simulation.runUntil(11_000)
     simulation.crash(3)
     simulation.runUntil(39_000)
@@ -61,7 +45,7 @@ describe('central index', () => {
   })
 
   test('rebuilds its index from the next announcements after a restart', () => {
-    const { simulation, search, of: reportsOf } = network(star(5), (node) => node === 0)
+    const { simulation, search, reportsOf } = network(star(5), (node) => node === 0)
     simulation.runUntil(1000)
     simulation.crash(0)
     simulation.restart(0)
@@ -83,7 +67,7 @@ describe('connected supernodes', () => {
   ])
 
   test("a search finds an item on a leaf node of another supernode, and the result returns along the query's path", () => {
-    const { simulation, search, of: reportsOf } = network(twoSupernodes, (node) => node < 2)
+    const { simulation, search, reportsOf } = network(twoSupernodes, (node) => node < 2)
     simulation.runUntil(1000)
     search(2, 'item 5')
     simulation.runUntil(5000)
@@ -91,7 +75,7 @@ describe('connected supernodes', () => {
   })
 
   test("supernodes don't forward queries to leaves", () => {
-    const { simulation, search, of: reportsOf } = network(twoSupernodes, (node) => node < 2)
+    const { simulation, search, reportsOf } = network(twoSupernodes, (node) => node < 2)
     simulation.runUntil(1000)
     search(2, 'nothing')
     simulation.runUntil(5000)
@@ -102,7 +86,7 @@ describe('connected supernodes', () => {
 
 describe('flooding', () => {
   test('finds items within the TTL and misses items beyond it', () => {
-    const { simulation, search, of: reportsOf } = network(ring(12), () => true, { ttl: 3 })
+    const { simulation, search, reportsOf } = network(ring(12), () => true, { ttl: 3 })
     for (const [i, item] of ['item 3', 'item 4', 'item 9', 'item 8'].entries()) search(0, item, `s${i}`)
     simulation.runUntil(10_000)
     expect(reportsOf('found').map(({ detail }) => [detail.id, detail.holders])).toEqual([
@@ -113,7 +97,7 @@ describe('flooding', () => {
   })
 
   test('each node forwards a query only once, so a flood in a ring topology stops after reaching every node', () => {
-    const { simulation, search, of: reportsOf } = network(ring(10), () => true, { ttl: 255 })
+    const { simulation, search, reportsOf } = network(ring(10), () => true, { ttl: 255 })
     search(0, 'nothing')
     simulation.runUntil(10_000)
     expect(reportsOf('duplicate')).toHaveLength(2)
@@ -122,11 +106,8 @@ describe('flooding', () => {
   })
 
   test('reports one result when a search gets several hits', () => {
-    const {
-      simulation,
-      search,
-      of: reportsOf,
-    } = network(ring(6), () => true, { items: (node) => (node === 0 ? [] : ['same']) })
+    const items = (node: number) => (node === 0 ? [] : ['same'])
+    const { simulation, search, reportsOf } = network(ring(6), () => true, { items })
     search(0, 'same')
     simulation.runUntil(10_000)
     expect(reportsOf('found')).toHaveLength(1)
@@ -135,7 +116,7 @@ describe('flooding', () => {
 })
 
 test('reports and drops malformed messages and unsolicited hits', () => {
-  const { simulation, of: reportsOf } = network(star(3), (node) => node === 0)
+  const { simulation, reportsOf } = network(star(3), (node) => node === 0)
   simulation.runUntil(100)
   const malformed: readonly object[] = [
     { type: 'noise' },

@@ -88,13 +88,16 @@ describe('escrow', () => {
     signature: sign(encodePayoutTerms(sale, to), by.secretKey),
   })
 
-  test('the ledger pays out only for known sales, and only once', () => {
+  test('the ledger pays out only for known sales, only once, and only for two distinct listed keys', () => {
     const ledger = new IsolatedNode((host) => new Ledger(host))
     expect(ledger.after(2, signature(seller, 'seller'))).toEqual(['refused {"sale":1}'])
+    // The funds of this lock could never be released.
+    expect(ledger.after(1, { type: 'lock', keys: [keys[0]], needed: 2, tell: [1] })).toEqual(['refused {"from":1}'])
     expect(ledger.after(1, { type: 'lock', keys, needed: 2, tell: [1, 2] })).toEqual(['locked to 1', 'locked to 2'])
     expect(ledger.after(1, { type: 'lock', keys: [keys[0]], needed: 1, tell: [1] })).toEqual(['refused {"from":1}'])
     expect(ledger.after(2, signature(stranger, 'seller'))).toEqual(['forged {"sale":1}'])
-    // A signature for a payout to one payee doesn't count toward a payout to another payee.
+    expect(ledger.after(2, signature(seller, 'seller'))).toEqual([])
+    // A repeated signature doesn't count twice, and one for another payee doesn't count at all.
     expect(ledger.after(2, signature(seller, 'seller'))).toEqual([])
     expect(ledger.after(3, signature(keeper, 'buyer'))).toEqual([])
     expect(ledger.after(1, signature(buyer, 'seller'))).toEqual(['payout to 1', 'payout to 2'])

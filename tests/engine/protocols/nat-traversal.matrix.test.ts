@@ -8,35 +8,26 @@ const direct = ['alice direct', 'bob direct']
 const relayed = ['alice relayed', 'bob relayed']
 
 /** A symmetric NAT sends from a port that the peer hasn't contacted, so the peer's NAT must not filter by port. */
-function isPunchable(one: NatKind, other: NatKind): boolean {
-  const isOpenTo = (kind: NatKind): boolean => kind === 'full cone' || kind === 'restricted cone'
-  if (one === 'symmetric') return isOpenTo(other)
-  return other !== 'symmetric' || isOpenTo(one)
-}
+const punchable = [
+  [1, 1, 1, 1],
+  [1, 1, 1, 1],
+  [1, 1, 1, 0],
+  [1, 1, 0, 0],
+]
+const isPunchable = (one: NatKind, other: NatKind): boolean =>
+  punchable[kinds.indexOf(one)]![kinds.indexOf(other)] === 1
 
-describe('hole punching between two NATs', () => {
-  for (const one of kinds) {
-    for (const other of kinds) {
-      const isDirect = isPunchable(one, other)
-      test(`two peers ${isDirect ? 'connect directly' : 'fall back to the relay'} when one is behind a ${one} NAT and the other behind a ${other} NAT`, () => {
-        const { connect, outcomes } = punchRun({ nats: [natKinds[one], natKinds[other]] })
-        expect(connect().sort()).toEqual(isDirect ? direct : relayed)
-        if (isDirect) expect(outcomes().map(({ detail }) => detail['attempt'])).toEqual([1, 1])
-        else expect(outcomes().map(({ detail }) => detail['attempts'])).toEqual([3, 3])
-      })
-    }
+for (const one of kinds) {
+  for (const other of kinds) {
+    const isDirect = isPunchable(one, other)
+    test(`two peers ${isDirect ? 'connect directly' : 'fall back to the relay'} when one is behind a ${one} NAT and the other behind a ${other} NAT`, () => {
+      const { connect, outcomes } = punchRun({ nats: [natKinds[one], natKinds[other]] })
+      expect(connect().sort()).toEqual(isDirect ? direct : relayed)
+      if (isDirect) expect(outcomes().map(({ detail }) => detail['attempt'])).toEqual([1, 1])
+      else expect(outcomes().map(({ detail }) => detail['attempts'])).toEqual([3, 3])
+    })
   }
-
-  test('the expected outcomes match the table in RFC 5128', () => {
-    const table = kinds.map((one) => kinds.map((other) => (isPunchable(one, other) ? 1 : 0)))
-    expect(table).toEqual([
-      [1, 1, 1, 1],
-      [1, 1, 1, 1],
-      [1, 1, 1, 0],
-      [1, 1, 0, 0],
-    ])
-  })
-})
+}
 
 describe('a peer with a public address', () => {
   for (const kind of kinds) {
@@ -45,21 +36,15 @@ describe('a peer with a public address', () => {
         [{}, { nat: 0 }],
         [{ nat: 0 }, {}],
       ]) {
-        expect(
-          punchRun({ peers, nats: [natKinds[kind]] })
-            .connect()
-            .sort(),
-        ).toEqual(direct)
+        const run = punchRun({ peers, nats: [natKinds[kind]] })
+        expect(run.connect().sort()).toEqual(direct)
       }
     })
   }
 
   test('two peers with public addresses connect directly', () => {
-    expect(
-      punchRun({ peers: [{}, {}], nats: [] })
-        .connect()
-        .sort(),
-    ).toEqual(direct)
+    const run = punchRun({ peers: [{}, {}], nats: [] })
+    expect(run.connect().sort()).toEqual(direct)
   })
 })
 

@@ -14,8 +14,9 @@ import {
 import { RelayClient } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
-import { alice, bob, natKinds, punchRun, relay, type PunchRunOptions, type Sent } from '../../support/nat-traversal.ts'
+import { alice, bob, natKinds, punchRun, relay, type PunchRunOptions } from '../../support/nat-traversal.ts'
 import { node, talker } from '../../support/nodes.ts'
+import type { Sent } from '../../support/reports.ts'
 
 const minute = 60_000
 const symmetric = [natKinds.symmetric, natKinds.symmetric]
@@ -35,13 +36,6 @@ function dropFirst(type: string, count: number): Rule {
 }
 
 describe('probe timing', () => {
-  test('both peers send their first probe simultaneously when latency is symmetric', () => {
-    const { connect, sent } = punchRun()
-    connect()
-    const first = [alice, bob].map((end) => sent.find((packet) => isProbe(packet) && packet.from === end)!.time)
-    expect(first[0]).toBe(first[1])
-  })
-
   test('with asymmetric latency, the first probes are offset by the one-way delay minus half the round-trip time', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 4, maxLength: 4 }), (latencies) => {
@@ -95,18 +89,14 @@ describe('hole punching', () => {
     expect(outcomes().map(({ detail }) => detail['reason'])).toEqual(['no probe was answered', 'no probe was answered'])
   })
 
-  test('retransmits a lost CONNECT within the same attempt', () => {
+  test.each([
+    ['punch-connect', 2, 1],
+    ['punch-sync', 1, 2],
+  ])('if %s is lost %i times, attempt %i succeeds', (type, losses, attempt) => {
     const { simulation, connect, outcomes } = punchRun()
-    simulation.addRule(dropFirst('punch-connect', 2))
+    simulation.addRule(dropFirst(type, losses))
     expect(connect().sort()).toEqual(['alice direct', 'bob direct'])
-    expect(outcomes().map(({ detail }) => detail['attempt'])).toEqual([1, 1])
-  })
-
-  test('succeeds on the second attempt if the first SYNC is lost', () => {
-    const { simulation, connect, outcomes } = punchRun()
-    simulation.addRule(dropFirst('punch-sync', 1))
-    expect(connect().sort()).toEqual(['alice direct', 'bob direct'])
-    expect(outcomes().map(({ detail }) => detail['attempt'])).toEqual([2, 2])
+    expect(outcomes().map(({ detail }) => detail['attempt'])).toEqual([attempt, attempt])
   })
 
   test('sends no probes if every CONNECT is lost, and both peers report a relayed connection', () => {
@@ -191,12 +181,8 @@ describe('a direct connection', () => {
     expect(run.reportsOf(alice, 'lost').length).toBe(1)
     run.tell(alice, { type: 'connect', peer: 'bob' })
     run.simulation.runUntil(6 * minute)
-    expect(
-      run
-        .outcomes()
-        .map(({ node, event }) => `${node} ${event}`)
-        .sort(),
-    ).toEqual(['1 direct', '1 direct', '2 direct', '2 direct'])
+    const outcomes = run.outcomes().map(({ node, event }) => `${node} ${event}`)
+    expect(outcomes.sort()).toEqual(['1 direct', '1 direct', '2 direct', '2 direct'])
     expect(exchangeData(run)).toEqual(['direct', 'direct'])
   })
 })
@@ -285,14 +271,10 @@ describe('messages from a malicious peer', () => {
   }
   const connect = { type: 'punch-connect', attempt: 1, nonce: 1, token: 1, addresses: [] }
 
+  // index.message-guards.test.ts checks every field.
   test.each([
     { ...connect, addresses: [1, 2, 3, 4] },
-    { ...connect, addresses: ['x'] },
-    { ...connect, addresses: 1 },
-    { ...connect, token: -1 },
-    { ...connect, attempt: 0 },
     { ...connect, attempt: 4 },
-    { type: 'punch-connect' },
     { type: 'punch-sync', nonce: 'x' },
     { type: 'talk' },
     { type: 'hello' },

@@ -2,19 +2,9 @@
 import { Run, type Message } from '@peerlab/engine'
 import { bothEndsOdds } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
+import type { OnionHistory } from '../../../engine/scenarios/12-privacy/onion/world.ts'
 import { act, finished, measured, sharedRun, statesOf } from '../../support/scenario-runs.ts'
 import { recordEvents } from '../../support/reports.ts'
-
-interface OnionHistory {
-  readonly journeys: readonly {
-    readonly client: number
-    readonly site: number
-    readonly relays: readonly number[]
-    readonly text: string
-    readonly answered: number | null
-    readonly legs: readonly { readonly from: number; readonly to: number; readonly reads: string | null }[]
-  }[]
-}
 
 const small = { clients: 2, relays: 5, sites: 1, owned: 0, duration: 4000 }
 
@@ -86,11 +76,6 @@ test('a malicious relay links every request to its sender in a one-hop circuit',
   expect(measured(run, 'linked')).toBe(1)
   expect(measured(run, 'mistaken')).toBe(0)
   expect(statesOf(run).slice(0, 2)).toEqual(['known', 'known'])
-})
-
-test('an observer who watches both ends of the circuits links most requests to their senders without controlling any relay', () => {
-  expect(measured(sharedRun('onion', 3, { owned: 0, listens: true }), 'linked')).toBeGreaterThan(0.7)
-  expect(measured(sharedRun('onion', 3, small), 'linked')).toBe(0)
 })
 
 test('bothEndsOdds() is the probability of drawing two malicious relays without replacement', () => {

@@ -12,6 +12,7 @@ import {
 } from '@peerlab/engine'
 import { ChannelNode, findRoute } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
+import type { ChannelsHistory } from '../../../engine/scenarios/13-chains/payment-channels.ts'
 import { act, finished, measured } from '../../support/scenario-runs.ts'
 import { recordEvents } from '../../support/reports.ts'
 
@@ -21,14 +22,7 @@ const runWith = (
   seed = 1,
 ) => finished('payment-channels', seed, parameters, actions)
 
-interface Payment {
-  readonly from: number
-  readonly to: number
-  readonly isPaid: boolean | null
-  readonly attempts: readonly { readonly route: readonly number[]; readonly stoppedAt: number | null }[]
-}
-
-const payments = (run: Run) => (run.world.history!() as unknown as { readonly payments: readonly Payment[] }).payments
+const payments = (run: Run) => (run.world.history!() as ChannelsHistory).payments
 
 /** A node's total balance in units of channel capacity, rounded to hide floating-point error. */
 function totalBalance(run: Run, node: number): number {

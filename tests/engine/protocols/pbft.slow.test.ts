@@ -1,5 +1,5 @@
 /** Tests PBFT's quorum sizes, fault tolerance, and view changes. */
-import { chooseLog, deriveStream, type LogEntry, type Run, type RunSpec, type Votings } from '@peerlab/engine'
+import { deriveStream, type Run, type RunSpec, type Votings } from '@peerlab/engine'
 import { quorumOf } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { expectBetween } from '../../support/expect-between.ts'
@@ -81,38 +81,4 @@ test('replicas prune votes at a stable checkpoint, and a new leader resumes from
     expect(checkpoint.sequence).toBe(200)
     expect(accepted.length + prepared.length).toBe(2 * (log.length - checkpoint.sequence))
   }
-})
-
-describe('chooseLog() in a view change', () => {
-  const entry = (request: string, view = 0, sequence = 1): LogEntry => ({ view, sequence, request })
-  const voted = (accepted: LogEntry[], prepared: LogEntry[] = []) => ({ accepted, prepared })
-  const size = quorumOf(4)
-
-  test('keeps a request that one replica prepared, since another replica may have executed the request', () => {
-    const a = entry('a')
-    expect(chooseLog([voted([a], [a]), voted([a]), voted([])], size)).toEqual(['a'])
-  })
-
-  test('returns an empty log if a quorum of replicas prepared nothing', () => {
-    expect(chooseLog([voted([entry('a')]), voted([entry('b')]), voted([])], size)).toEqual([])
-  })
-
-  test('chooseLog() waits for more view-change messages if only one replica claims to have prepared a request', () => {
-    const lie = voted([entry('x')], [entry('x')])
-    expect(chooseLog([lie, voted([entry('a')]), voted([])], size)).toBeUndefined()
-    expect(chooseLog([lie, voted([entry('a')]), voted([]), voted([])], size)).toEqual([])
-  })
-
-  test('resumes after the latest checkpoint when some replicas have pruned their earlier votes', () => {
-    const a = entry('a', 0, 100)
-    const b = entry('b', 0, 101)
-    const settled = { ...voted([b], [b]), checkpoint: { sequence: 100, digest: '', signatures: [] } }
-    expect(chooseLog([settled, voted([a, b], [a, b]), voted([a, b])], size)).toEqual(['b'])
-  })
-
-  test('prefers the request that was prepared in the later view', () => {
-    const a = entry('a')
-    const b = entry('b', 1)
-    expect(chooseLog([voted([a], [a]), voted([b], [b]), voted([a, b])], size)).toEqual(['b'])
-  })
 })

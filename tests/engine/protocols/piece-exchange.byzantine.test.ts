@@ -2,7 +2,7 @@ import { ring, type Data, type Message } from '@peerlab/engine'
 import { randomFile } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
-import { node, silent } from '../../support/nodes.ts'
+import { node } from '../../support/nodes.ts'
 import { SwarmNetwork } from '../../support/swarm.ts'
 
 const minute = 60_000
@@ -32,11 +32,8 @@ describe('a peer that sends a corrupt piece', () => {
     'a peer that sends a corrupt piece is banned by each recipient, and honest nodes still get the file (wrong %s)',
     (_what, respond) => {
       const maliciousNodes = [3, 4, 5, 6]
-      const swarm = new SwarmNetwork({
-        size: 10,
-        otherNodes: maliciousNodes,
-        others: () => maliciousPeer(respond),
-      }).runUntil(5 * minute)
+      const swarm = new SwarmNetwork({ size: 10, otherNodes: maliciousNodes, others: maliciousPeer(respond) })
+      swarm.runUntil(5 * minute)
       const honest = [0, 1, 2, 7, 8, 9]
       for (const each of honest) {
         expect(swarm.file.map((data, piece) => swarm.nodes[each]!.data(piece)?.join() === data.join())).not.toContain(
@@ -58,9 +55,7 @@ describe('a peer that sends a corrupt piece', () => {
   )
 
   test('a peer that was banned for a corrupt piece is ignored, regardless of the message type', () => {
-    const swarm = new SwarmNetwork({ size: 3, otherNodes: [1], others: () => maliciousPeer(wrongBytes) }).runUntil(
-      minute,
-    )
+    const swarm = new SwarmNetwork({ size: 3, otherNodes: [1], others: maliciousPeer(wrongBytes) }).runUntil(minute)
     expect(swarm.reported('banned', 2).length).toBe(1)
     const before = swarm.reports.length
     for (const message of [
@@ -76,32 +71,20 @@ describe('a peer that sends a corrupt piece', () => {
 })
 
 test('endgame mode works around peers that advertise every piece but never send one', () => {
-  const swarm = new SwarmNetwork({ size: 8, otherNodes: [1, 2, 3], others: () => maliciousPeer(() => undefined) })
+  const swarm = new SwarmNetwork({ size: 8, otherNodes: [1, 2, 3], others: maliciousPeer(() => undefined) })
   swarm.runUntil(20_000)
   expect(swarm.reported('timeout')).toEqual([]) // The first timeout would take 30 s.
   expect(swarm.counts.filter((_, each) => each > 3)).toEqual([20, 20, 20, 20])
 })
 
 describe('message validation', () => {
-  const bytes = new Uint8Array(3)
-
+  // index.message-guards.test.ts checks every field.
   test.each([
     ['an unknown message type', { type: 'dance' }],
     ['a bitfield of the wrong length', { type: 'bitfield', pieces: new Uint8Array(2), ask: false, ...flags }],
-    ['a bitfield with spare bits set', { type: 'bitfield', pieces: Uint8Array.of(0, 0, 1), ask: false, ...flags }],
-    ["a bitfield that isn't a Uint8Array", { type: 'bitfield', pieces: [0, 0, 0], ask: false, ...flags }],
-    ['a bitfield without the ask flag', { type: 'bitfield', pieces: bytes, ...flags }],
-    ['a bitfield without the interested flag', { type: 'bitfield', pieces: bytes, ask: false, choking: true }],
-    ['a keep-alive without the choking flag', { type: 'keep-alive', count: 0, interested: true }],
-    ['a keep-alive whose count exceeds the number of pieces', { type: 'keep-alive', count: 21, ...flags }],
     ['a have message with an out-of-range index', { type: 'have', piece: 20 }],
-    ['a request with a fractional index', { type: 'request', piece: 0.5 }],
-    ['a request with a negative index', { type: 'request', piece: -1 }],
-    ['a cancel without an index', { type: 'cancel' }],
-    ["a piece whose data isn't a Uint8Array", { type: 'piece', piece: 0, data: 'bytes' }],
-    ['a piece without an index', { type: 'piece', data: bytes }],
   ])('drops and reports %s', (_what, message: Message) => {
-    const swarm = new SwarmNetwork({ size: 2, otherNodes: [1], others: () => silent }).runUntil(1000)
+    const swarm = new SwarmNetwork({ size: 2, otherNodes: [1] }).runUntil(1000)
     const before = swarm.sent.length
     swarm.inject(1, 0, message).runUntil(1100)
     expect(swarm.reports).toEqual([{ time: 1010, node: 0, event: 'malformed', detail: { type: message.type } }])
@@ -110,7 +93,7 @@ describe('message validation', () => {
   })
 
   test('ignores a message from an unknown peer and requests its bitfield', () => {
-    const swarm = new SwarmNetwork({ size: 2, seeds: [], otherNodes: [1], others: () => silent }).runUntil(1000)
+    const swarm = new SwarmNetwork({ size: 2, seeds: [], otherNodes: [1] }).runUntil(1000)
     const before = swarm.sent.length
     swarm.inject(1, 0, { type: 'piece', piece: 0, data: swarm.file[0] } as Message).runUntil(1100)
     expect(swarm.counts).toEqual([0])
@@ -119,7 +102,7 @@ describe('message validation', () => {
 })
 
 test('drops an unrequested piece without banning the sender, even if the piece is corrupt', () => {
-  const swarm = new SwarmNetwork({ size: 2, seeds: [], otherNodes: [1], others: () => silent })
+  const swarm = new SwarmNetwork({ size: 2, seeds: [], otherNodes: [1] })
   swarm.inject(1, 0, { type: 'bitfield', pieces: all, ask: false, interested: false, choking: true } as Message)
   for (const data of [swarm.file[0]!, new Uint8Array(100)])
     swarm.inject(1, 0, { type: 'piece', piece: 0, data } as Message)
@@ -144,7 +127,7 @@ test("a node accepts a requested piece even if the sender's choke message arrive
     }))
   const file = randomFile({ seed: 1, pieces: 20, pieceLength: 100 })
   const options = { pipeline: 1 }
-  const swarm = new SwarmNetwork({ size: 2, file, seeds: [], otherNodes: [1], others: () => other(file), options })
+  const swarm = new SwarmNetwork({ size: 2, file, seeds: [], otherNodes: [1], others: other(file), options })
   swarm.runUntil(minute)
   expect(swarm.counts).toEqual([20])
   expect(swarm.reported('unrequested')).toEqual([])
@@ -198,7 +181,7 @@ describe('fuzzed peer messages', () => {
             },
           }
         })
-        const swarm = new SwarmNetwork({ size: 5, otherNodes: [1, 3], others: () => fuzzer }).runUntil(10 * minute)
+        const swarm = new SwarmNetwork({ size: 5, otherNodes: [1, 3], others: fuzzer }).runUntil(10 * minute)
         const honest = [0, 2, 4].map((each) => swarm.nodes[each]!)
         for (const each of honest) {
           expect(swarm.file.every((data, at) => each.data(at)?.join() === data.join())).toBe(true)

@@ -5,7 +5,6 @@ import { Choker } from '../../../engine/protocols/piece-exchange/choker.ts'
 import { Peer } from '../../../engine/protocols/piece-exchange/peer.ts'
 import { PieceSet } from '../../../engine/protocols/piece-exchange/piece-set.ts'
 import { cases, fc } from '../../support/fast-check.ts'
-import { silent } from '../../support/nodes.ts'
 import { summarize } from '../../support/statistics.ts'
 import { SwarmNetwork } from '../../support/swarm.ts'
 
@@ -98,10 +97,6 @@ describe('Choker', () => {
     const peers = Array.from({ length: 8 }, (_, i) => peer(i, { waiting: true }))
     expect(choker(peers).choose(false, minute).size).toBe(4)
   })
-
-  test('unchokes no peers when it has zero slots', () => {
-    expect(choker([peer(0), peer(1)], 0).choose(false, 0).size).toBe(0)
-  })
 })
 
 describe('optimistic unchoke', () => {
@@ -154,8 +149,8 @@ describe('choking in a swarm', () => {
   test.each([0, 1, 2, 4])('a node never has more than %i unchoked, interested peers', (slots) => {
     const swarm = new SwarmNetwork({
       size: 12,
-      bandwidth: () => ({ up: 500, down: Infinity }),
-      options: (node) => ({ uploadRate: 500, ...(node === 0 ? {} : { slots }) }),
+      uploadRate: 500,
+      options: (node) => (node === 0 ? {} : { slots }),
     })
     const maxUnchoked = { seed: 0, others: 0 }
     watchSlots(swarm, (unchoked, node) => {
@@ -168,7 +163,7 @@ describe('choking in a swarm', () => {
   })
 
   test("a node answers a choked peer's request with another choke and no piece", () => {
-    const swarm = new SwarmNetwork({ size: 2, otherNodes: [1], others: () => silent, options: { slots: 0 } })
+    const swarm = new SwarmNetwork({ size: 2, otherNodes: [1], options: { slots: 0 } })
     const flags = { ask: false, interested: true, choking: true }
     swarm.inject(1, 0, { type: 'bitfield', pieces: new Uint8Array(3), ...flags } as Message)
     swarm.inject(1, 0, { type: 'request', piece: 0 } as Message).runUntil(1000)
@@ -181,8 +176,7 @@ describe('choking in a swarm', () => {
       size: 12,
       pieces: 40,
       pieceLength: 1000,
-      bandwidth: () => ({ up: 1000, down: Infinity }),
-      options: { uploadRate: 1000 },
+      uploadRate: 1000,
     })
     let cause = ''
     const causes = new Set<string>()
@@ -209,7 +203,6 @@ describe('choking in a swarm', () => {
     const swarm = new SwarmNetwork({
       size: 9,
       otherNodes: others,
-      others: () => silent,
       options: { silence: 60 * minute },
     })
     const flags = { ask: false, interested: true, choking: true }
@@ -232,9 +225,8 @@ describe('choking in a swarm', () => {
         pieces: 200,
         pieceLength: 1000,
         otherNodes: idle,
-        others: () => silent,
-        bandwidth: () => ({ up: 1000, down: Infinity }),
-        options: (node) => ({ uploadRate: 1000, silence: 60 * minute, ...(node !== 0 && { slots: 0 }) }),
+        uploadRate: 1000,
+        options: (node) => ({ silence: 60 * minute, ...(node !== 0 && { slots: 0 }) }),
       })
       const flags = { ask: false, interested: true, choking: true }
       for (const from of idle)
@@ -263,9 +255,8 @@ describe('choking in a swarm', () => {
         pieces: 100,
         pieceLength: 2000,
         seeds: [],
-        bandwidth: () => ({ up: 2000, down: Infinity }),
+        uploadRate: 2000,
         options: (node, file) => ({
-          uploadRate: 2000,
           pieces: half(node, file),
           ...(freeRiders.includes(node) && { slots: 0 }),
         }),

@@ -164,9 +164,11 @@ describe('piece selection in a swarm', () => {
       size: 10,
       pieces: 150,
       pieceLength: 1000,
-      bandwidth: () => ({ up: 1000, down: Infinity }),
+      uploadRate: 1000,
       options: (node, file) => ({
-        ...{ uploadRate: 1000, pipeline: 2, persistent: false, silence: 40_000 },
+        pipeline: 2,
+        persistent: false,
+        silence: 40_000,
         ...(node === 2 && { pieces: file.map((data, piece) => (piece % 2 === 0 ? data : undefined)) }),
       }),
     })
@@ -205,8 +207,8 @@ describe('piece selection in a swarm', () => {
         size: 8,
         pieces: 100,
         pieceLength: 1000,
-        bandwidth: () => ({ up: 1000, down: Infinity }),
-        options: { uploadRate: 1000, selection, pipeline: 1 },
+        uploadRate: 1000,
+        options: { selection, pipeline: 1 },
       })
       while (swarm.reported('upload', 0).length < 100) swarm.simulation.step()
       return swarm.file.filter((_, piece) => swarm.nodes.filter(({ pieces }) => pieces.has(piece)).length === 1).length
@@ -222,8 +224,8 @@ describe('piece selection in a swarm', () => {
       seeds: [0, 1],
       pieces: 40,
       pieceLength: 1000,
-      bandwidth: (node) => ({ up: rate(node), down: Infinity }),
-      options: (node) => ({ uploadRate: rate(node), timeout: 3_600_000 }),
+      uploadRate: rate,
+      options: { timeout: 3_600_000 },
     }).runUntil(60_000)
     expect(swarm.isDone).toBe(true)
     const sentToSlowPeer = (type: 'request' | 'cancel'): number[] =>
@@ -243,8 +245,7 @@ describe('piece selection in a swarm', () => {
       seeds: [0, 1],
       pieces: 150,
       pieceLength: 1000,
-      bandwidth: (node) => ({ up: rate(node), down: Infinity }),
-      options: (node) => ({ uploadRate: rate(node) }),
+      uploadRate: rate,
     }).runUntil(600_000)
     expect(swarm.reported('timeout', 2).length).toBeGreaterThan(0)
     expect(swarm.isDone).toBe(true)

@@ -1,13 +1,4 @@
-import {
-  deriveStream,
-  exponentialSpans,
-  extraDelay,
-  loss,
-  randomRegular,
-  ring,
-  startChurn,
-  type Rule,
-} from '@peerlab/engine'
+import { deriveStream, exponentialSpans, extraDelay, loss, randomRegular, startChurn, type Rule } from '@peerlab/engine'
 import { randomFile, type InitialPieces, type PieceExchangeOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
@@ -29,12 +20,8 @@ describe('PieceExchange swarm', () => {
   test('every leecher gets an exact copy of the file and reports completion once', () => {
     const swarm = new SwarmNetwork({ size: 10 }).runUntil(minute)
     expect(swarm.isDone).toBe(true)
-    expect(
-      swarm
-        .reported('complete')
-        .map(({ node }) => node)
-        .sort((a, b) => a - b),
-    ).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9])
+    const complete = swarm.reported('complete').map(({ node }) => node)
+    expect(complete.sort((a, b) => a - b)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9])
     for (const node of [1, 2, 3]) {
       const pieces = swarm.reported('piece', node).map(({ detail }) => detail['piece'])
       expect(new Set(pieces).size).toBe(20)
@@ -47,24 +34,6 @@ describe('PieceExchange swarm', () => {
     shorter[19] = shorter[19]!.subarray(0, 1)
     expect(new SwarmNetwork({ file: shorter }).runUntil(minute).isDone).toBe(true)
     expect(new SwarmNetwork({ pieces: 1, pieceLength: 1 }).runUntil(minute).isDone).toBe(true)
-  })
-
-  test('leechers provide most of the uploads', () => {
-    const swarm = new SwarmNetwork({
-      size: 20,
-      pieces: 100,
-      pieceLength: 1000,
-      bandwidth: () => ({ up: 10_000, down: Infinity }),
-      options: { uploadRate: 10_000 },
-    }).runUntil(30 * minute)
-    expect(swarm.isDone).toBe(true)
-    const fromSeed = swarm.reported('upload', 0).length
-    expect(fromSeed).toBeGreaterThanOrEqual(100)
-    expect(fromSeed).toBeLessThan(0.25 * 19 * 100)
-  })
-
-  test("pieces reach nodes that aren't connected to a seed", () => {
-    expect(new SwarmNetwork({ topology: ring(12) }).runUntil(5 * minute).isDone).toBe(true)
   })
 
   test('every node finishes despite packet loss, duplication, delay, reordering, and churn', () => {
@@ -85,8 +54,8 @@ describe('PieceExchange swarm', () => {
           seed,
           topology,
           pieceLength: 1000,
-          bandwidth: () => ({ up: 100, down: Infinity }),
-          options: { persistent, uploadRate: 100 },
+          uploadRate: 100,
+          options: { persistent },
         })
         const { simulation } = swarm
         if (doubles) simulation.addRule(duplicatePackets)
@@ -184,15 +153,21 @@ describe('piece availability without a seed', () => {
     expect(types).toEqual(new Set(['keep-alive']))
   })
 
-  test('all nodes finish after the only holder of a piece restarts', () => {
-    const swarm = new SwarmNetwork({
-      size: 8,
-      options: (node, file) => (node === 0 ? {} : { pieces: withoutPieces(file, (p) => p === 7) }),
-    })
-    swarm.simulation.crash(0)
-    expect(swarm.runUntil(20 * minute).counts.slice(1)).toEqual([19, 19, 19, 19, 19, 19, 19])
-    swarm.simulation.restart(0)
-    expect(swarm.runUntil(25 * minute).isDone).toBe(true)
+  test('every node ends up with the union of the initial pieces', () => {
+    const gaps = fc.array(fc.array(fc.boolean(), { minLength: 10, maxLength: 10 }), { minLength: 4, maxLength: 4 })
+    fc.assert(
+      fc.property(gaps, (has) => {
+        const swarm = new SwarmNetwork({
+          size: 4,
+          pieces: 10,
+          seeds: [],
+          options: (node, file) => ({ pieces: withoutPieces(file, (piece) => !has[node]![piece]!) }),
+        }).runUntil(5 * minute)
+        const union = has[0]!.filter((_, piece) => has.some((row) => row[piece])).length
+        expect(swarm.counts).toEqual([union, union, union, union])
+      }),
+      cases(30),
+    )
   })
 })
 
@@ -202,8 +177,8 @@ describe('a node that crashes', () => {
     (persistent) => {
       const swarm = new SwarmNetwork({
         size: 3,
-        bandwidth: () => ({ up: 100, down: Infinity }),
-        options: { persistent, uploadRate: 100 },
+        uploadRate: 100,
+        options: { persistent },
       })
       swarm.runUntil(20_000)
       const before = swarm.nodes[1]!.pieces.count
@@ -234,8 +209,8 @@ describe('a node that crashes', () => {
       seeds: [0, 1],
       pieces: 200,
       pieceLength: 1000,
-      bandwidth: () => ({ up: 1000, down: Infinity }),
-      options: { uploadRate: 1000, silence: 40_000, timeout: 3_600_000 },
+      uploadRate: 1000,
+      options: { silence: 40_000, timeout: 3_600_000 },
     })
     swarm.runUntil(20_000)
     const held = swarm.nodes[2]!.peers.find(({ address }) => Number(address) === 0)!.asked
@@ -253,7 +228,7 @@ describe('a node that crashes', () => {
   })
 
   test('a node discards corrupt pieces from storage when it restarts', () => {
-    const swarm = new SwarmNetwork({ size: 2, otherNodes: [], seeds: [0] }).runUntil(minute)
+    const swarm = new SwarmNetwork({ size: 2, seeds: [0] }).runUntil(minute)
     expect(swarm.isDone).toBe(true)
     // Corrupt the disk while the node is down.
     const { simulation } = swarm

@@ -1,41 +1,21 @@
 /** Tests random walks on networks that are small enough to count every packet. */
-import {
-  constantLatency,
-  ring,
-  Simulation,
-  topologyFromEdges,
-  type Host,
-  type Message,
-  type Topology,
-} from '@peerlab/engine'
+import { ring, type Host, type Message, type Topology } from '@peerlab/engine'
 import { RandomWalk, type RandomWalkOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { recordReports } from '../../support/reports.ts'
+import { line } from '../../support/graphs.ts'
+import { startNetwork } from '../../support/network.ts'
+import { recordSent } from '../../support/reports.ts'
 
 /** Starts a network with 10 ms links, in which node i shares `item i`. */
 function network(topology: Topology, options: Partial<RandomWalkOptions> = {}, seed = 1) {
-  const sent: Message[] = []
-  const simulation = new Simulation({
-    seed,
-    topology,
-    latency: constantLatency(10),
-    protocol: (host, node) => new RandomWalk(host, { items: [`item ${node}`], ...options }),
-  })
-  const reports = recordReports(simulation)
-  simulation.observe({ onSend: (_time, _from, _to, message) => void sent.push(message) })
-  simulation.runUntil(0)
+  const create = (host: Host, node: number) => new RandomWalk(host, { items: [`item ${node}`], ...options })
+  const { simulation, reports } = startNetwork(create, { seed, topology })
+  const sent = recordSent(simulation)
   const search = (node: number, item: string, id = 's'): void =>
     void simulation.command(node, { type: 'search', id, item })
-  const count = (type: string): number => sent.filter((message) => message.type === type).length
+  const count = (type: string): number => sent.filter(({ message }) => message.type === type).length
   return { simulation, reports, search, count }
 }
-
-/** A path graph, on which a walker that never backtracks has only one possible route. */
-const line = (size: number): Topology =>
-  topologyFromEdges(
-    size,
-    Array.from({ length: size - 1 }, (_, i) => [i, i + 1] as const),
-  )
 
 test('a random walk continues until it finds the item, and the result goes directly to the requester', () => {
   const { simulation, reports, search, count } = network(line(7), { walkers: 1, checkEvery: 1000 })

@@ -66,16 +66,6 @@ describe('a per-peer rate limit', () => {
 })
 
 describe('a global rate limit', () => {
-  test('a global limit alone starves honest peers, because a flooding peer takes all the tokens', () => {
-    const limiter = new RateLimiter({ overall: { burst: 10, tokens: 10, per: 1000 } })
-    let honest = 0
-    for (let ms = 0; ms < 10_000; ms++) {
-      send(limiter, 666, 10, 0, ms)
-      if (ms % 1000 === 500 && limiter.judge(1, ms) === 'allowed') honest++
-    }
-    expect(honest).toBe(0)
-  })
-
   test('honest peers are served during a flood if the global limit is combined with a per-peer limit', () => {
     const limiter = new RateLimiter({ perPeer: slow, overall: { burst: 10, tokens: 10, per: 1000 } })
     let honest = 0

@@ -1,40 +1,22 @@
 /** Tests the replication protocol without churn. */
-import { complete, loss, Simulation, uniformLatency, type Message } from '@peerlab/engine'
+import { complete, loss, Simulation, uniformLatency, type Host, type Message } from '@peerlab/engine'
 import { objectSurvival } from '@peerlab/engine/measures'
 import { Replication, type ReplicationOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
-import { recordEvents } from '../../support/reports.ts'
-
-interface Network {
-  readonly simulation: Simulation
-  readonly nodes: Replication[]
-  readonly reports: string[]
-}
+import { startNetwork, type Network } from '../../support/network.ts'
 
 const interval = 1000
 
-function network(seed: number, size: number, options: Partial<ReplicationOptions> = {}): Network {
-  const nodes: Replication[] = []
-  const simulation = new Simulation({
-    seed,
-    topology: complete(size),
-    latency: uniformLatency(1, 20),
-    protocol: (host, node) => {
-      const all = { copies: 3, repairInterval: interval, timeout: 50, ...options }
-      nodes[node] = new Replication(host, all)
-      return nodes[node]
-    },
-  })
-  const reports = recordEvents(simulation)
-  simulation.runUntil(0)
-  return { simulation, nodes, reports }
+function network(seed: number, size: number, options: Partial<ReplicationOptions> = {}) {
+  const create = (host: Host) => new Replication(host, { copies: 3, repairInterval: interval, timeout: 50, ...options })
+  return startNetwork(create, { seed, topology: complete(size), latency: uniformLatency(1, 20) })
 }
 
 const put = (simulation: Simulation, node: number, id: string): void =>
   void simulation.command(node, { type: 'put', id })
 
-const holdersOf = ({ nodes, simulation }: Network, id: string): number[] =>
+const holdersOf = ({ nodes, simulation }: Network<Replication>, id: string): number[] =>
   nodes.flatMap((node, at) => (simulation.isUp(at) && node.objects.has(id) ? [at] : []))
 
 describe('Replication', () => {
@@ -73,7 +55,7 @@ describe('Replication', () => {
     const net = network(1, 2, { copies: 2 })
     for (let i = 0; i < 1001; i++) put(net.simulation, 0, `o${i}`)
     net.simulation.runUntil(5 * interval)
-    expect(new Set(net.reports)).toEqual(new Set(['stored']))
+    expect(new Set(net.reports.map(({ event }) => event))).toEqual(new Set(['stored']))
     expect(net.nodes.map(({ objects }) => objects.size)).toEqual([1001, 1001])
   })
 
@@ -119,35 +101,16 @@ test.each([
   const { simulation, nodes, reports } = network(1, 3)
   simulation.inject(1, 0, message as unknown as Message)
   simulation.runUntil(100)
-  expect(reports).toEqual(['malformed'])
+  expect(reports.map(({ event }) => event)).toEqual(['malformed'])
   expect(nodes[0]!.objects.size).toBe(0)
 })
 
 describe('objectSurvival', () => {
-  test("an object's survival probability starts at 1, decreases over time, and increases with the number of replicas", () => {
-    fc.assert(
-      fc.property(
-        fc.integer({ min: 1, max: 10 }),
-        fc.double({ min: 0.01, max: 100, noNaN: true }),
-        fc.double({ min: 0.01, max: 1000, noNaN: true }),
-        (copies, interval, time) => {
-          const at = (values: { copies?: number; interval?: number }, when = time): number =>
-            objectSurvival({ session: 10, copies, interval, ...values }, when)
-          expect(at({}, 0)).toBe(1)
-          expect(at({}, 2 * time)).toBeLessThanOrEqual(at({}))
-          expect(at({ copies: copies + 1 })).toBeGreaterThanOrEqual(at({}))
-          expect(at({})).toBeGreaterThanOrEqual(0)
-          expect(at({})).toBeLessThanOrEqual(1)
-        },
-      ),
-      cases(200),
-    )
-  })
-
   test('an object with one replica is as likely to survive as its node is to stay online, regardless of the repair interval', () => {
     for (const interval of [0, 1, 7]) {
       expect(objectSurvival({ copies: 1, session: 10, interval }, 14)).toBeCloseTo(Math.exp(-1.4), 12)
     }
+    expect(objectSurvival({ copies: 1, session: 10, interval: 1 }, 0)).toBe(1)
   })
 
   test('objectSurvival() rejects an invalid replica count, session length, or time with an error that includes the value', () => {

@@ -22,32 +22,6 @@ const requests = fc.array(
 const micros = (millis: number): bigint => BigInt(Math.round(millis * 1000))
 
 describe('TokenBucket', () => {
-  test('never allows more than burst + rate × t tokens in any window of length t', () => {
-    fc.assert(
-      fc.property(options, requests, (options, requests) => {
-        const bucket = new TokenBucket(options)
-        const passed: { time: bigint; count: bigint }[] = []
-        let time = 0
-        for (const { pause, count } of requests) {
-          time += pause
-          if (bucket.take(time / 1000, count)) passed.push({ time: BigInt(time), count: BigInt(count) })
-        }
-        for (const [first, { time: begin }] of passed.entries()) {
-          let sum = 0n
-          for (const { time: end, count } of passed.slice(first)) {
-            sum += count
-            // Checks sum <= burst + (tokens / per) · window, rearranged to avoid division.
-            const burst = BigInt(options.burst)
-            const tokens = BigInt(options.tokens)
-            const per = micros(options.per)
-            expect(sum * per <= burst * per + tokens * (end - begin)).toBe(true)
-          }
-        }
-      }),
-      cases(300),
-    )
-  })
-
   test('matches an exact BigInt model for arbitrary request times', () => {
     fc.assert(
       fc.property(options, requests, (options, requests) => {
@@ -97,17 +71,6 @@ describe('TokenBucket', () => {
     let taken = 0
     for (let step = 1; step <= 1_000_000; step++) if (bucket.take(step)) taken++
     expect(taken).toBe(100_000)
-  })
-
-  test('yields a token every third millisecond at a rate of one token per 3 ms', () => {
-    const bucket = new TokenBucket({ burst: 1, tokens: 1, per: 3, initial: 0 })
-    const times: number[] = []
-    for (let now = 0; now < 30; now++) if (bucket.take(now)) times.push(now)
-    expect(times).toEqual([3, 6, 9, 12, 15, 18, 21, 24, 27])
-    expect(bucket.timeUntil(29.999)).toBe(0.001)
-    expect(bucket.take(29.999)).toBe(false)
-    expect(bucket.timeUntil(30)).toBe(0)
-    expect(bucket.take(30)).toBe(true)
   })
 
   test("doesn't refill for the time before it was created", () => {

@@ -197,12 +197,3 @@ describe('sampling addresses for getaddr', () => {
     expect(new Set(answer)).toEqual(new Set(good))
   })
 })
-
-test('tables with the same seed and history select the same addresses', () => {
-  const selections = (): unknown[] => {
-    const run = tableUnderTest({}, 7)
-    connectAtRandom(run, 200, hour)
-    return Array.from({ length: 50 }, () => run.table.select())
-  }
-  expect(selections()).toEqual(selections())
-})

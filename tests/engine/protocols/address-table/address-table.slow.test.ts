@@ -56,24 +56,17 @@ describe('AddressTable.add', () => {
     expect(table.size).toBe(0)
   })
 
-  test('updates a recently seen address only if the new timestamp is over an hour later', () => {
+  test.each([
+    ['a recently seen address', 'an hour', hour],
+    ['a long-offline address', 'a day', day],
+  ])('updates %s only if the new timestamp is over %s later', (_address, _unit, unit) => {
     const { table, clock } = tableUnderTest()
-    clock.now = 10 * hour
-    table.add(target, source, 4 * hour)
-    table.add(target, source, 4.9 * hour)
-    expect(table.find(target)!.time).toBe(2 * hour)
-    table.add(target, source, 5.1 * hour)
-    expect(table.find(target)!.time).toBeCloseTo(3.1 * hour)
-  })
-
-  test('updates a long-offline address only if the new timestamp is over a day later', () => {
-    const { table, clock } = tableUnderTest()
-    clock.now = 10 * day
-    table.add(target, source, 2 * day)
-    table.add(target, source, 2.9 * day)
-    expect(table.find(target)!.time).toBe(2 * day - 2 * hour)
-    table.add(target, source, 3.1 * day)
-    expect(table.find(target)!.time).toBe(3.1 * day - 2 * hour)
+    clock.now = 10 * unit
+    const times = [4, 4.9, 5.1].map((units) => {
+      table.add(target, source, units * unit)
+      return table.find(target)!.time
+    })
+    expect(times).toEqual([4, 4, 5.1].map((units) => expect.closeTo(units * unit - 2 * hour)))
   })
 
   test('stores an address in one bucket of the new table for each netgroup that advertises it, up to four buckets', () => {
@@ -170,7 +163,8 @@ describe('eviction from a full bucket', () => {
   const one = { triedBuckets: 1, newBuckets: 1, triedBucketsPerGroup: 1, newBucketsPerSourceGroup: 1 }
 
   test('a full bucket in the tried table moves the oldest of four randomly chosen entries back to the new table', () => {
-    for (let seed = 0; seed < 50; seed++) {
+    let oldestGone = 0
+    for (let seed = 0; seed < 1000; seed++) {
       const run = tableUnderTest({ ...one, bucketSize: 8 }, seed)
       const addresses = connectAtRandom(run, 8, hour) // oldest first
       const newcomer = randomEndpoint(run.random, 8333)
@@ -181,18 +175,10 @@ describe('eviction from a full bucket', () => {
       expect(left).toHaveLength(1)
       // The oldest of any four sampled entries can't be one of the three newest entries.
       expect(addresses.indexOf(left[0]!)).toBeLessThan(5)
+      if (left[0] === addresses[0]) oldestGone++
       checkTable(run.table)
     }
-  })
-
-  test('a full bucket with eight entries in the tried table evicts its oldest entry about 50% of the time', () => {
-    let oldestGone = 0
-    for (let seed = 0; seed < 1000; seed++) {
-      const run = tableUnderTest({ ...one, bucketSize: 8 }, seed)
-      const [oldest] = connectAtRandom(run, 8, hour)
-      connect(run, randomEndpoint(run.random, 8333))
-      if (!run.table.find(oldest!)!.inTried) oldestGone++
-    }
+    // Four of the eight entries include the oldest one half of the time.
     expect(Math.abs(oldestGone / 1000 - 0.5)).toBeLessThan(3 * Math.sqrt(0.25 / 1000))
   })
 

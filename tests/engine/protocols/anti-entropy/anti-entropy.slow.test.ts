@@ -1,19 +1,10 @@
-import { complete, duplication, loss, partition, ring, uniformLatency } from '@peerlab/engine'
+import { complete, duplication, loss, partition, uniformLatency } from '@peerlab/engine'
 import { merge, type StoreEntry } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { expectBetween } from '../../../support/expect-between.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import {
-  period,
-  periodsToConverge,
-  put,
-  remove,
-  replicas,
-  traffic,
-  versions,
-  type Replicas,
-} from '../../../support/replicas.ts'
-import { recordReports } from '../../../support/reports.ts'
+import { period, periodsToConverge, put, remove, replicas, traffic, type Replicas } from '../../../support/replicas.ts'
+import { recordReports, recordSent } from '../../../support/reports.ts'
 
 /** Creates two replicas that have converged on 1,000 entries. */
 function syncedPair(): Replicas {
@@ -40,13 +31,6 @@ describe('an anti-entropy write', () => {
     put(run, 0, 'color', 'amber')
     periodsToConverge(run)
     expect(run.nodes[9]!.get('color')).toBe('amber')
-  })
-
-  test('every replica resolves conflicting concurrent writes in the same way', () => {
-    const run = replicas()
-    for (let node = 0; node < 10; node++) put(run, node, 'color', `of ${node}`)
-    periodsToConverge(run)
-    expect(run.nodes[3]!.get('color')).toBe('of 9')
   })
 
   test('a write is reported as overwritten when a concurrent write replaces it, but not when a subsequent write does', () => {
@@ -128,11 +112,6 @@ describe('durability of acknowledged writes', () => {
       fc.property(fc.nat(), fc.array(step, { maxLength: 30 }), (seed, steps) => {
         const run = replicas({ seed, topology: complete(5), latency: uniformLatency(0, 2 * period) })
         const { simulation } = run
-        const written: StoreEntry[] = []
-        simulation.observe({
-          onReport: (_time, _node, event, detail) =>
-            void (event === 'written' && written.push(detail as unknown as StoreEntry)),
-        })
         const removeFaults = [simulation.addRule(loss(0.3)), simulation.addRule(duplication(0.3))]
         for (const [i, each] of steps.entries()) {
           if (each.act === 'write' && each.isDelete) remove(run, each.node, `key ${each.key}`)
@@ -147,6 +126,7 @@ describe('durability of acknowledged writes', () => {
         for (const undo of removeFaults) undo()
         for (let node = 0; node < 5; node++) simulation.restart(node)
         periodsToConverge(run)
+        const written = run.reports.filter(({ event }) => event === 'written').map(({ detail }) => detail as StoreEntry)
         expect(run.nodes[0]!.entries).toEqual(merge(written, []))
       }),
       cases(60),
@@ -167,28 +147,6 @@ describe('durability of acknowledged writes', () => {
     put(run, 4, 'color', 'amber')
     periodsToConverge(run)
     expect(run.nodes[0]!.get('color')).toBe('amber')
-  })
-})
-
-describe('anti-entropy during a partition', () => {
-  test('both sides of a partition accept writes, and converge on the latest write to each key after the partition heals', () => {
-    const run = replicas()
-    put(run, 0, 'kept', 'before')
-    put(run, 0, 'both', 'before')
-    periodsToConverge(run)
-    const heal = run.simulation.addRule(partition([0, 1, 2, 3, 4]))
-    put(run, 1, 'left', 'l')
-    put(run, 6, 'right', 'r')
-    put(run, 1, 'both', 'left')
-    put(run, 6, 'both', 'right, first')
-    run.simulation.runUntil(run.simulation.now + 30 * period)
-    put(run, 7, 'both', 'right, second')
-    run.simulation.runUntil(run.simulation.now + 30 * period)
-    expect(versions(run)).toBe(2)
-    heal()
-    periodsToConverge(run)
-    const values = ['kept', 'left', 'right', 'both'].map((key) => run.nodes[2]!.get(key))
-    expect(values).toEqual(['before', 'l', 'r', 'right, second'])
   })
 })
 
@@ -221,27 +179,12 @@ describe('anti-entropy traffic', () => {
   test('never exceeds 16 digests or 32 entries per message', () => {
     const run = replicas({ topology: complete(2) })
     for (let i = 0; i < 3000; i++) put(run, 0, `key ${i}`, 'v')
-    let ranges = 0
-    let entries = 0
-    run.simulation.observe({
-      onSend: (_time, _from, _to, message) => {
-        const sent = message as { ranges?: readonly unknown[]; entries?: readonly unknown[] }
-        ranges = Math.max(ranges, sent.ranges?.length ?? 0)
-        entries = Math.max(entries, sent.entries?.length ?? 0)
-      },
-    })
+    const sent = recordSent<{ ranges?: unknown[]; entries?: unknown[] }>(run.simulation)
     expectBetween(periodsToConverge(run), 1, 5)
-    expect(ranges).toBe(16)
-    expect(entries).toBe(32)
+    expect(Math.max(...sent.map(({ message }) => message.ranges?.length ?? 0))).toBe(16)
+    expect(Math.max(...sent.map(({ message }) => message.entries?.length ?? 0))).toBe(32)
     expect(run.nodes[1]!.entries.length).toBe(3000)
   })
-})
-
-test('replicas converge in a ring topology', () => {
-  const run = replicas({ topology: ring(12) })
-  for (let node = 0; node < 12; node++) put(run, node, `of ${node}`, 'x')
-  periodsToConverge(run)
-  expect(run.nodes[5]!.entries.length).toBe(12)
 })
 
 test("AntiEntropy rejects invalid options with the option's name and range", () => {

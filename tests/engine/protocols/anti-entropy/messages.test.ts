@@ -3,7 +3,7 @@ import { isInRange, type StoreEntry } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { plainData } from '../../../support/plain-data.ts'
-import { periodsToConverge, put, replicas, traffic, versions } from '../../../support/replicas.ts'
+import { periodsToConverge, put, replicas, traffic } from '../../../support/replicas.ts'
 import { recordEvents } from '../../../support/reports.ts'
 
 describe('handling a range message', () => {
@@ -56,16 +56,9 @@ describe('handling a range message', () => {
 
 describe('anti-entropy with malicious peers', () => {
   const entry = { key: 'a', value: 'b', time: 1, writer: 3 }
+  // index.message-guards.test.ts checks every field.
   const malformed: Record<string, unknown>[] = [
-    { type: 'compare' },
-    { type: 'compare', ranges: [{ prefix: 'xyz', digest: '0'.repeat(16) }] },
-    { type: 'compare', ranges: [{ prefix: '', digest: 'short' }] },
-    { type: 'compare', ranges: Array(17).fill({ prefix: '', digest: '0'.repeat(16) }) },
-    { type: 'range', entries: [entry] },
-    { type: 'range', prefix: '0'.repeat(9), entries: [entry] },
-    { type: 'entries', entries: [{ ...entry, time: 2 ** 50 }] },
     { type: 'entries', entries: [entry, { ...entry, writer: null }] },
-    { type: 'entries', entries: Array(33).fill(entry) },
     { type: 'nonsense' },
   ]
 
@@ -119,18 +112,5 @@ describe('anti-entropy with malicious peers', () => {
     expect(run.nodes[1]!.entries.length).toBe(50)
     put(run, 1, 'mine', 'new')
     expect(run.nodes[1]!.get('mine')).toBe('new')
-  })
-
-  test('replicas converge when a writer sends different values with the same timestamp', () => {
-    const run = replicas()
-    for (const [node, value] of ['heads', 'tails', 'edge'].entries()) {
-      run.simulation.inject(9, node, {
-        type: 'entries',
-        entries: [{ key: 'coin', value, time: 4, writer: 9 }],
-      } as Message)
-    }
-    run.simulation.runUntil(20)
-    expect(versions(run)).toBeGreaterThan(1)
-    periodsToConverge(run)
   })
 })

@@ -17,28 +17,14 @@ const entries = fc.array(entry, { maxLength: 12 })
 const store = entries.map((list) => merge(list, []))
 
 describe('merge', () => {
-  test('merge() is commutative', () => {
-    fc.assert(
-      fc.property(entries, entries, (a, b) => {
-        expect(merge(a, b)).toEqual(merge(b, a))
-      }),
-      cases(500),
-    )
-  })
-
-  test('merge() is associative', () => {
+  test("merge() is commutative, associative, and idempotent, and doesn't modify its arguments", () => {
     fc.assert(
       fc.property(entries, entries, entries, (a, b, c) => {
-        expect(merge(merge(a, b), c)).toEqual(merge(a, merge(b, c)))
-      }),
-      cases(500),
-    )
-  })
-
-  test('merge() is idempotent', () => {
-    fc.assert(
-      fc.property(entries, entries, (a, b) => {
+        const before = JSON.stringify([a, b])
         const merged = merge(a, b)
+        expect(JSON.stringify([a, b])).toBe(before)
+        expect(merge(b, a)).toEqual(merged)
+        expect(merge(merged, c)).toEqual(merge(a, merge(b, c)))
         expect(merge(merged, b)).toEqual(merged)
         expect(merge(merged, merged)).toEqual(merged)
       }),
@@ -61,35 +47,16 @@ describe('merge', () => {
       cases(300),
     )
   })
-
-  test("doesn't modify its arguments", () => {
-    fc.assert(
-      fc.property(entries, entries, (a, b) => {
-        const before = JSON.stringify([a, b])
-        merge(a, b)
-        expect(JSON.stringify([a, b])).toBe(before)
-      }),
-      cases(100),
-    )
-  })
 })
 
 describe('isNewer', () => {
   const sameKey = entry.map((each) => ({ ...each, key: 'a' }))
 
-  test('for any two distinct writes, isNewer() considers exactly one of them newer', () => {
-    fc.assert(
-      fc.property(sameKey, sameKey, (a, b) => {
-        const isSame = JSON.stringify(a) === JSON.stringify(b)
-        expect(Number(isNewer(a, b)) + Number(isNewer(b, a))).toBe(isSame ? 0 : 1)
-      }),
-      cases(500),
-    )
-  })
-
-  test('isNewer() is transitive', () => {
+  test('isNewer() is a strict total order on the writes to one key', () => {
     fc.assert(
       fc.property(sameKey, sameKey, sameKey, (a, b, c) => {
+        const isSame = JSON.stringify(a) === JSON.stringify(b)
+        expect(Number(isNewer(a, b)) + Number(isNewer(b, a))).toBe(isSame ? 0 : 1)
         if (isNewer(a, b) && isNewer(b, c)) expect(isNewer(a, c)).toBe(true)
       }),
       cases(1000),

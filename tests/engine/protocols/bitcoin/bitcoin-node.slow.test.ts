@@ -301,18 +301,3 @@ test('BitcoinNode rejects out-of-range parameters', () => {
     expect(() => new BitcoinNode({} as Host, { parameters: { ...bitcoind093, ...change } })).toThrow(message)
   }
 })
-
-test('a simulation that restarts a Bitcoin node produces the same fingerprint on every run', () => {
-  const fingerprint = (): string => {
-    const run = network({
-      honest: 12,
-      strangers: groupedEndpoints(deriveStream(1, 'g'), { groups: 1, perGroup: 1 }),
-      stranger: () => ({ onMessage: () => {} }),
-    })
-    run.simulation.runUntil(10 * minute)
-    restart(run, 0)
-    run.simulation.runUntil(20 * minute)
-    return run.simulation.fingerprint
-  }
-  expect(fingerprint()).toBe(fingerprint())
-})

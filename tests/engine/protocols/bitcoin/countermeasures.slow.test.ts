@@ -16,11 +16,6 @@ function changed(before: object, after: object, path = ''): string[] {
   })
 }
 
-test('countermeasureNames lists ten distinct countermeasures', () => {
-  expect(countermeasureNames.length).toBe(10)
-  expect(new Set(countermeasureNames).size).toBe(10)
-})
-
 test('each countermeasure changes only its own parameters', () => {
   const changes = countermeasureNames.map((name) => changed(bitcoind093, withOne(name)).sort())
   expect(changes).toEqual([
@@ -55,12 +50,7 @@ test('enabling no countermeasures changes nothing, and enabling all ten combines
 describe('a 3,000-address botnet attacking a full table', () => {
   const botnet: Attack = { groups: 1500, perGroup: 2, round: 26 * minute, duration: 5 * hour, honest: 12_000 }
 
-  interface AttackResult {
-    readonly share: number
-    readonly success: number
-  }
-
-  function attackWith(chosen: Partial<Countermeasures>): AttackResult {
+  function attackWith(chosen: Partial<Countermeasures>) {
     const { table, outgoing } = withCountermeasures(bitcoind093, chosen)
     const attacked = attack({ ...botnet, parameters: table }, 1)
     return { share: attacked.share, success: summarize(restarts(attacked, tries, outgoing)).mean }

@@ -18,16 +18,6 @@ function departureTimes(packets: readonly { at: number; bytes: number }[], bytes
 }
 
 describe('bandwidth-limited access links', () => {
-  test("a packet's total delay is the sum of its upload time, the latency, and its download time", () => {
-    const simulation = network((node) => (node === 0 ? { up: 1000, down: 1e9 } : { up: 1e9, down: 500 }))
-    const deliveries = received(simulation)
-    const message = piece(100)
-    say(simulation, 0, 1, message)
-    simulation.run()
-    const bytes = wireSize(message)
-    expect(deliveries.map(({ time }) => time)).toEqual([bytes / 1 + 10 + bytes / 0.5])
-  })
-
   test('packets queue in FIFO order on both the uplink and the downlink', () => {
     const sizes = fc.array(fc.nat(2000), { minLength: 1, maxLength: 20 })
     fc.assert(

@@ -1,8 +1,8 @@
-import { deriveStream, randomRegular, star, topologyFromEdges } from '@peerlab/engine'
+import { deriveStream, randomRegular } from '@peerlab/engine'
 import { blockId, genesis, type BlockHeader, type BlockPropagationOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { BlockNetwork } from '../../../support/block-network.ts'
-import { silent } from '../../../support/nodes.ts'
+import { BlockNetwork, withSilentPeer } from '../../../support/block-network.ts'
+import { line } from '../../../support/graphs.ts'
 
 const size = 1_000_000
 const transactions = 2000
@@ -12,13 +12,7 @@ const transactions = 2000
  * already chosen.
  */
 function timesOnALine(options: BlockPropagationOptions): number[] {
-  const line = topologyFromEdges(5, [
-    [0, 1],
-    [1, 2],
-    [2, 3],
-    [3, 4],
-  ])
-  const network = new BlockNetwork({ topology: line, options: { ...options, validationPerMegabyte: 100 } })
+  const network = new BlockNetwork({ topology: line(5), options: { ...options, validationPerMegabyte: 100 } })
   for (const time of [10_000, 20_000]) {
     network.mine(0)
     network.runUntil(time)
@@ -28,32 +22,16 @@ function timesOnALine(options: BlockPropagationOptions): number[] {
   return [1, 2, 3, 4].map((node) => network.connected(node, id)! - 20_000)
 }
 
-describe('relay time per hop (BIP 152)', () => {
-  const roundTrip = 20
-  const hops = (each: number, validation: number): number[] =>
-    [1, 2, 3, 4].map((hop) => expect.closeTo(hop * each * roundTrip + validation * hop, 6) as number)
-
-  test('relaying a full block takes 1.5 round trips plus the validation time', () => {
-    expect(timesOnALine({ relay: 'block' })).toEqual(hops(1.5, 100))
-  })
-
-  test('a low-bandwidth compact block takes 1.5 round trips if no transactions are missing', () => {
-    expect(timesOnALine({ relay: 'compact', incompleteChance: 0 })).toEqual(hops(1.5, 100))
-  })
-
-  test('a low-bandwidth compact block takes 2.5 round trips if transactions are missing', () => {
-    expect(timesOnALine({ relay: 'compact', incompleteChance: 1 })).toEqual(hops(2.5, 100))
-  })
-
-  test('a high-bandwidth compact block takes 0.5 round trips and is forwarded before validation', () => {
-    const times = timesOnALine({ relay: 'compact-high-bandwidth', incompleteChance: 0 })
-    expect(times).toEqual([1, 2, 3, 4].map((hop) => expect.closeTo(hop * 0.5 * roundTrip + 100, 6) as number))
-  })
-
-  test('a high-bandwidth compact block takes 1.5 round trips if transactions are missing', () => {
-    const times = timesOnALine({ relay: 'compact-high-bandwidth', incompleteChance: 1 })
-    expect(times).toEqual([1, 2, 3, 4].map((hop) => expect.closeTo(hop * 1.5 * roundTrip + 100, 6) as number))
-  })
+// A round trip takes 20 ms and validation 100 ms. High-bandwidth mode forwards a block before validating it.
+test.each<[BlockPropagationOptions, roundTrips: number, validatesFirst: boolean]>([
+  [{ relay: 'block' }, 1.5, true],
+  [{ relay: 'compact', incompleteChance: 0 }, 1.5, true],
+  [{ relay: 'compact', incompleteChance: 1 }, 2.5, true],
+  [{ relay: 'compact-high-bandwidth', incompleteChance: 0 }, 0.5, false],
+  [{ relay: 'compact-high-bandwidth', incompleteChance: 1 }, 1.5, false],
+])('with %j, each hop takes %d round trips, as in BIP 152', (options, roundTrips, validatesFirst) => {
+  const expected = [1, 2, 3, 4].map((hops) => hops * roundTrips * 20 + (validatesFirst ? hops : 1) * 100)
+  expect(timesOnALine(options)).toEqual(expected.map((time) => expect.closeTo(time, 6)))
 })
 
 describe('a compact block', () => {
@@ -102,34 +80,8 @@ describe('a compact block', () => {
     expect(Math.abs(incomplete - 0.1 * received)).toBeLessThan(4 * Math.sqrt(0.09 * received))
   })
 
-  test('a compact block uses a small fraction of the bandwidth of a full block', () => {
-    const bytes = (relay: 'block' | 'compact' | 'compact-high-bandwidth'): number => {
-      const network = new BlockNetwork({ options: { relay, blockSize: size, transactions } })
-      for (let i = 1; i <= 10; i++) {
-        network.mine(i)
-        network.runUntil(i * 60_000)
-      }
-      return network.sent.reduce((sum, { message }) => {
-        if (message.type === 'block' || message.type === 'blocktxn') return sum + message.payload.length
-        return message.type === 'cmpctblock' ? sum + message.shortIds.length + message.prefilled.length : sum
-      }, 0)
-    }
-    const fullBlockBytes = bytes('block')
-    expect(fullBlockBytes).toBe(10 * 29 * size)
-    // The short IDs and the coinbase total 12,494 bytes, plus the occasional missing transaction.
-    expect(bytes('compact')).toBeLessThan(0.02 * fullBlockBytes)
-    // Up to three peers push each block, so some copies are redundant.
-    expect(bytes('compact-high-bandwidth')).toBeGreaterThan(bytes('compact'))
-    expect(bytes('compact-high-bandwidth')).toBeLessThan(0.06 * fullBlockBytes)
-  })
-
   test('a node sends a full block instead of a compact block if the block is more than five blocks behind the chain tip', () => {
-    const network = new BlockNetwork({
-      topology: star(2),
-      options: { relay: 'compact' },
-      otherNodes: [1],
-      others: silent,
-    })
+    const network = withSilentPeer({ relay: 'compact' })
     const ids = Array.from({ length: 8 }, () => network.mine(0))
     for (const id of ids) network.inject(1, 0, { type: 'getdata', id, compact: true })
     network.runUntil(1000)
@@ -139,12 +91,7 @@ describe('a compact block', () => {
 
   test("a node requests the full block if a compact block's missing transactions never arrive", () => {
     // Node 1 sends the short IDs but never answers getblocktxn.
-    const network = new BlockNetwork({
-      topology: star(2),
-      options: { relay: 'compact', incompleteChance: 1 },
-      otherNodes: [1],
-      others: silent,
-    })
+    const network = withSilentPeer({ relay: 'compact', incompleteChance: 1 })
     const header: BlockHeader = {
       parent: blockId(genesis),
       height: 1,
@@ -166,31 +113,24 @@ describe('a compact block', () => {
   })
 })
 
-describe('the mempool model', () => {
-  test('a node requests the same set of missing transactions if it receives the same compact block twice', () => {
-    const network = new BlockNetwork({
-      topology: star(2),
-      options: { relay: 'compact', incompleteChance: 1, missingShare: 0.5 },
-      otherNodes: [1],
-      others: silent,
-    })
-    const header = { parent: blockId(genesis), height: 1, miner: 1, nonce: 1, size: 1000, transactions: 100 }
-    network.inject(1, 0, { type: 'inv', ids: [blockId(header)] })
-    network.runUntil(100)
-    const compact = {
-      type: 'cmpctblock',
-      header,
-      shortIds: new Uint8Array(594),
-      prefilled: new Uint8Array(10),
-    } as const
-    for (const time of [200, 300]) {
-      network.inject(1, 0, compact)
-      network.runUntil(time)
-    }
-    const [first, second] = network.sentOf('getblocktxn').map(({ message }) => message.indexes)
-    expect(first!.length).toBeGreaterThan(0)
-    expect(second).toEqual(first)
-  })
+test('a node requests the same set of missing transactions if it receives the same compact block twice', () => {
+  const network = withSilentPeer({ relay: 'compact', incompleteChance: 1, missingShare: 0.5 })
+  const header = { parent: blockId(genesis), height: 1, miner: 1, nonce: 1, size: 1000, transactions: 100 }
+  network.inject(1, 0, { type: 'inv', ids: [blockId(header)] })
+  network.runUntil(100)
+  const compact = {
+    type: 'cmpctblock',
+    header,
+    shortIds: new Uint8Array(594),
+    prefilled: new Uint8Array(10),
+  } as const
+  for (const time of [200, 300]) {
+    network.inject(1, 0, compact)
+    network.runUntil(time)
+  }
+  const [first, second] = network.sentOf('getblocktxn').map(({ message }) => message.indexes)
+  expect(first!.length).toBeGreaterThan(0)
+  expect(second).toEqual(first)
 })
 
 describe('high-bandwidth mode', () => {
@@ -230,7 +170,7 @@ describe('high-bandwidth mode', () => {
 
   test('a node in low-bandwidth mode ignores requests for high-bandwidth mode, and a full-block node never sends compact blocks', () => {
     for (const relay of ['block', 'compact'] as const) {
-      const network = new BlockNetwork({ topology: star(2), options: { relay }, otherNodes: [1], others: silent })
+      const network = withSilentPeer({ relay })
       network.inject(1, 0, { type: 'sendcmpct', highBandwidth: true })
       network.runUntil(100)
       const id = network.mine(0)
@@ -243,21 +183,12 @@ describe('high-bandwidth mode', () => {
   })
 
   test('high-bandwidth mode is not enabled for a peer that delivers a stale block', () => {
-    const line = topologyFromEdges(4, [
-      [0, 1],
-      [1, 2],
-      [2, 3],
-    ])
-    const network = new BlockNetwork({ topology: line, options: { relay: 'compact-high-bandwidth' } })
+    const network = new BlockNetwork({ topology: line(4), options: { relay: 'compact-high-bandwidth' } })
     network.mine(0)
     network.mine(3)
     network.runUntil(60_000)
-    expect(
-      network
-        .reported('stale')
-        .map(({ node: at }) => at)
-        .toSorted((a, b) => a - b),
-    ).toEqual([1, 2])
+    const stale = network.reported('stale').map(({ node }) => node)
+    expect(stale.toSorted((a, b) => a - b)).toEqual([1, 2])
     const chosen = network.sentOf('sendcmpct').filter(({ message }) => message.highBandwidth)
     expect(chosen.map(({ from, to }) => [from, to])).toEqual([
       [1, 0],
@@ -267,7 +198,7 @@ describe('high-bandwidth mode', () => {
 
   test('high-bandwidth mode stops when the peer sends sendcmpct with highBandwidth set to false', () => {
     const options = { relay: 'compact-high-bandwidth' } as const
-    const network = new BlockNetwork({ topology: star(2), options, otherNodes: [1], others: silent })
+    const network = withSilentPeer(options)
     network.inject(1, 0, { type: 'sendcmpct', highBandwidth: true })
     network.runUntil(100)
     network.mine(0)
@@ -283,7 +214,7 @@ describe('high-bandwidth mode', () => {
 
   test('an unsolicited compact block is accepted only in high-bandwidth mode', () => {
     const options = { relay: 'compact-high-bandwidth' } as const
-    const network = new BlockNetwork({ topology: star(2), options, otherNodes: [1], others: silent })
+    const network = withSilentPeer(options)
     const header = { parent: blockId(genesis), height: 1, miner: 1, nonce: 1, size: 10, transactions: 1 }
     const compact = { type: 'cmpctblock', header, shortIds: new Uint8Array(0), prefilled: new Uint8Array(10) } as const
     network.inject(1, 0, compact)

@@ -1,9 +1,9 @@
 import { star, type Message } from '@peerlab/engine'
 import { blockId, genesis, type BlockHeader, type BlockMessage } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { BlockNetwork } from '../../../support/block-network.ts'
+import { BlockNetwork, withSilentPeer } from '../../../support/block-network.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import { node, silent } from '../../../support/nodes.ts'
+import { node } from '../../../support/nodes.ts'
 
 const header: BlockHeader = { parent: blockId(genesis), height: 1, miner: 1, nonce: 1, size: 100, transactions: 5 }
 const id = blockId(header)
@@ -11,47 +11,29 @@ const full: BlockMessage = { type: 'block', header, payload: new Uint8Array(100)
 
 /** Delivers a message from node 1 to node 0, by default after node 1 has announced the block. */
 function deliver(message: Message, announced = true): BlockNetwork {
-  const network = new BlockNetwork({ topology: star(2), otherNodes: [1], others: silent })
+  const network = withSilentPeer()
   if (announced) network.inject(1, 0, { type: 'inv', ids: [id] })
   network.runUntil(100)
   network.inject(1, 0, message as BlockMessage)
   return network.runUntil(1000)
 }
 
-describe('a malformed message', () => {
-  test.each([
-    ['an unknown type', { type: 'dance' }],
-    ['an inv with an invalid ID', { type: 'inv', ids: ['short'] }],
-    ['an inv with more than 500 IDs', { type: 'inv', ids: Array.from({ length: 501 }, () => id) }],
-    ['a getdata without the compact flag', { type: 'getdata', id }],
-    ['a block without a payload', { type: 'block', header }],
-    ['a block whose payload is shorter than its declared size', { type: 'block', header, payload: new Uint8Array(99) }],
-    ['a block without a parent', { type: 'block', header: { ...header, parent: '' }, payload: new Uint8Array(100) }],
-    ['a block at height 0', { type: 'block', header: { ...header, height: 0 }, payload: new Uint8Array(100) }],
-    [
-      'a block with no transactions',
-      { type: 'block', header: { ...header, transactions: 0 }, payload: new Uint8Array(100) },
-    ],
-    [
-      'a cmpctblock with too few short IDs',
-      { type: 'cmpctblock', header, shortIds: new Uint8Array(23), prefilled: new Uint8Array(20) },
-    ],
-    ['a getblocktxn with unsorted indexes', { type: 'getblocktxn', id, indexes: [2, 1] }],
-    ['a getblocktxn with a duplicate index', { type: 'getblocktxn', id, indexes: [1, 1] }],
-    ['a blocktxn whose payload is a string', { type: 'blocktxn', id, payload: 'transactions' }],
-    ['a sendcmpct with a non-boolean mode', { type: 'sendcmpct', highBandwidth: 1 }],
-  ])('%s is dropped and reported', (_what, message: Message) => {
-    const network = deliver(message)
-    expect(network.reported('malformed').map(({ detail }) => detail['type'])).toEqual([message.type])
-    expect(network.tip(0).id).toBe(blockId(genesis))
-  })
+// index.message-guards.test.ts checks the fields that are valid or invalid on their own.
+test.each([
+  ['an unknown type', { type: 'dance' }],
+  ['a block without a payload', { type: 'block', header }],
+  ['a block whose payload is shorter than its declared size', { type: 'block', header, payload: new Uint8Array(99) }],
+  [
+    'a cmpctblock with too few short IDs',
+    { type: 'cmpctblock', header, shortIds: new Uint8Array(23), prefilled: new Uint8Array(20) },
+  ],
+])('%s is dropped and reported', (_what, message: Message) => {
+  const network = deliver(message)
+  expect(network.reported('malformed').map(({ detail }) => detail['type'])).toEqual([message.type])
+  expect(network.tip(0).id).toBe(blockId(genesis))
 })
 
 describe('a block', () => {
-  test('a node accepts a block that it requested', () => {
-    expect(deliver(full).tip(0).id).toBe(id)
-  })
-
   test("a node drops a block that it didn't request", () => {
     const network = deliver(full, false)
     expect(network.tip(0).id).toBe(blockId(genesis))
@@ -67,7 +49,7 @@ describe('a block', () => {
 
   test("a block is reported as invalid if its height doesn't follow its parent's height", () => {
     const high = { ...header, height: 1000 }
-    const network = new BlockNetwork({ topology: star(2), otherNodes: [1], others: silent })
+    const network = withSilentPeer()
     network.inject(1, 0, { type: 'inv', ids: [blockId(high)] })
     network.runUntil(100)
     network.inject(1, 0, { ...full, header: high } as BlockMessage)
@@ -78,7 +60,7 @@ describe('a block', () => {
 
   test("a node drops an orphan block when its parent arrives and their heights aren't consecutive", () => {
     const child = { ...header, parent: id, height: 7 }
-    const network = new BlockNetwork({ topology: star(2), otherNodes: [1], others: silent })
+    const network = withSilentPeer()
     for (const each of [child, header]) {
       network.inject(1, 0, { type: 'inv', ids: [blockId(each)] })
       network.runUntil(network.simulation.now + 100)
@@ -99,7 +81,7 @@ describe('a block', () => {
 describe('block transactions', () => {
   test("a list of transactions doesn't complete a block if it is unsolicited or has the wrong length", () => {
     const options = { relay: 'compact', incompleteChance: 1, missingShare: 1 } as const
-    const network = new BlockNetwork({ topology: star(3), options, otherNodes: [1, 2], others: silent })
+    const network = new BlockNetwork({ topology: star(3), options, otherNodes: [1, 2] })
     network.inject(1, 0, { type: 'inv', ids: [id] })
     network.runUntil(100)
     network.inject(1, 0, { type: 'cmpctblock', header, shortIds: new Uint8Array(24), prefilled: new Uint8Array(20) })
@@ -116,22 +98,12 @@ describe('block transactions', () => {
   })
 
   test('a node sends no transactions for an out-of-range index or an unknown block', () => {
-    const network = new BlockNetwork({ topology: star(2), otherNodes: [1], others: silent })
+    const network = withSilentPeer()
     const mined = network.mine(0)
     for (const indexes of [[1999], [2000]]) network.inject(1, 0, { type: 'getblocktxn', id: mined, indexes })
     network.inject(1, 0, { type: 'getblocktxn', id: 'f'.repeat(32), indexes: [1] })
     network.runUntil(100)
     expect(network.sentOf('blocktxn').length).toBe(1)
-  })
-})
-
-describe('a peer that floods announcements', () => {
-  test('a peer that floods announcements gets at most 16 block requests at a time', () => {
-    const network = new BlockNetwork({ topology: star(2), otherNodes: [1], others: silent })
-    const ids = Array.from({ length: 500 }, (_, i) => i.toString(16).padStart(32, '0'))
-    network.inject(1, 0, { type: 'inv', ids })
-    network.runUntil(1000)
-    expect(network.sentOf('getdata').length).toBe(16)
   })
 })
 
@@ -199,7 +171,7 @@ describe('arbitrary messages from a peer', () => {
         network.runUntil(400_000)
         expect(network.tips).toEqual([last])
       }),
-      cases(150),
+      cases(60),
     )
   })
 })

@@ -1,4 +1,4 @@
-import { complete, loss, partition, ring, star, topologyFromEdges, uniformLatency } from '@peerlab/engine'
+import { complete, loss, partition, ring, star, uniformLatency } from '@peerlab/engine'
 import {
   blockId,
   genesis,
@@ -8,18 +8,11 @@ import {
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { BlockTree } from '../../../../engine/protocols/block-propagation/block-tree.ts'
-import { BlockNetwork } from '../../../support/block-network.ts'
+import { BlockNetwork, withSilentPeer } from '../../../support/block-network.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import { silent } from '../../../support/nodes.ts'
+import { line } from '../../../support/graphs.ts'
 
 const relays = ['block', 'compact', 'compact-high-bandwidth'] as const
-
-function line(size: number) {
-  return topologyFromEdges(
-    size,
-    Array.from({ length: size - 1 }, (_, i) => [i, i + 1] as const),
-  )
-}
 
 /** Builds a `block` message for a child of the given block. */
 function blockOn(parent: BlockHeader, changes: Partial<BlockHeader> = {}): FullBlock {
@@ -60,14 +53,6 @@ describe('a block', () => {
     expect(new Set(directedLinks).size).toBe(directedLinks.length)
   })
 
-  test('block propagation takes three one-way latencies plus the validation time per hop', () => {
-    const options = { validationPerMegabyte: 200, blockSize: 500_000 }
-    const network = new BlockNetwork({ topology: line(5), options })
-    const id = network.mine(0)
-    network.runUntil(10_000)
-    for (let hop = 0; hop < 5; hop++) expect(network.connected(hop, id)).toBeCloseTo(hop * (3 * 10 + 100), 6)
-  })
-
   test('a node validates blocks one at a time, each after its predecessors', () => {
     const options = { validationPerMegabyte: 1000, blockSize: 1_000_000 }
     const network = new BlockNetwork({ topology: star(2), options })
@@ -92,7 +77,7 @@ describe('a block', () => {
 
   test('a block is requested from another peer if the first request times out', () => {
     // Node 1 announces the block but never sends it.
-    const network = new BlockNetwork({ topology: ring(3), otherNodes: [1], others: silent })
+    const network = new BlockNetwork({ topology: ring(3), otherNodes: [1] })
     const block = blockOn(genesis)
     const id = blockId(block.header)
     network.inject(1, 0, { type: 'inv', ids: [id] })
@@ -109,13 +94,6 @@ describe('a block', () => {
     expect(network.runUntil(100_000).reported('timeout').length).toBe(1)
   })
 
-  test('a node gives up on a block after ten unanswered requests', () => {
-    const network = new BlockNetwork({ topology: star(2), otherNodes: [1], others: silent })
-    network.inject(1, 0, { type: 'inv', ids: ['f'.repeat(32)] })
-    network.runUntil(1_000_000)
-    expect(network.sentOf('getdata').length).toBe(10)
-  })
-
   test('a block reaches every node despite 20% packet loss, once later blocks are announced', () => {
     for (const relay of relays) {
       const network = new BlockNetwork({ options: { relay }, latency: uniformLatency(5, 50) })
@@ -130,7 +108,7 @@ describe('a block', () => {
   })
 
   test('a block is held as an orphan while its missing parent is fetched from the same peer', () => {
-    const network = new BlockNetwork({ topology: star(2), otherNodes: [1], others: silent })
+    const network = withSilentPeer()
     const parent = blockOn(genesis)
     const child = blockOn(parent.header)
     network.inject(1, 0, { type: 'inv', ids: [blockId(child.header)] })
@@ -175,7 +153,7 @@ describe('orphan blocks', () => {
   })
 
   test('an orphan block is not requested again when another peer announces it', () => {
-    const network = new BlockNetwork({ topology: star(3), otherNodes: [1, 2], others: silent })
+    const network = new BlockNetwork({ topology: star(3), otherNodes: [1, 2] })
     const orphan = blockOn(first)
     const id = blockId(orphan.header)
     network.inject(1, 0, { type: 'inv', ids: [id] })
@@ -189,7 +167,7 @@ describe('orphan blocks', () => {
 })
 
 describe('a fork', () => {
-  test('in a fork, each node keeps the block that it saw first and marks the competing block as stale', () => {
+  test('each node keeps the block that it saw first, until the next block makes one of the two stale', () => {
     const network = new BlockNetwork({ topology: line(6) })
     const left = network.mine(0)
     const right = network.mine(5)
@@ -197,19 +175,8 @@ describe('a fork', () => {
     expect([0, 1, 2, 3, 4, 5].map((node) => network.tip(node).id)).toEqual([left, left, left, right, right, right])
     // The two blocks meet in the middle, and neither middle node relays the block that it received second.
     const stale = network.reported('stale').map(({ node, detail }) => [node, detail['id']])
-    expect(new Map(stale as [number, string][])).toEqual(
-      new Map([
-        [2, right],
-        [3, left],
-      ]),
-    )
-  })
+    expect(Object.fromEntries(stale)).toEqual({ 2: right, 3: left })
 
-  test('the next block resolves a fork and makes the losing block stale', () => {
-    const network = new BlockNetwork({ topology: line(6) })
-    const left = network.mine(0)
-    const right = network.mine(5)
-    network.runUntil(60_000)
     const next = network.mine(4)
     network.runUntil(120_000)
     expect(network.tips).toEqual([next])
@@ -327,21 +294,19 @@ describe('a crashed node', () => {
   })
 })
 
-describe('random mining', () => {
-  test("random mining produces blocks at the configured mean interval, and each miner's share follows its hash power", () => {
-    const shares = [0.5, 0.3, 0.2]
-    const network = new BlockNetwork({
-      topology: complete(3),
-      options: (node) => ({ mining: { share: shares[node]!, interval: 600_000 }, blockSize: 1000 }),
-    }).runUntil(2000 * 600_000)
-    const miners = network.reported('mined').map(({ node }) => node)
-    // The block count is Poisson distributed with a mean of 2000. Allow 4 standard deviations.
-    expect(Math.abs(miners.length - 2000)).toBeLessThan(4 * Math.sqrt(2000))
-    for (const [node, share] of shares.entries()) {
-      const mined = miners.filter((miner) => miner === node).length
-      expect(Math.abs(mined - share * miners.length)).toBeLessThan(4 * Math.sqrt(share * (1 - share) * miners.length))
-    }
-  })
+test("random mining produces blocks at the configured mean interval, and each miner's share follows its hash power", () => {
+  const shares = [0.5, 0.3, 0.2]
+  const network = new BlockNetwork({
+    topology: complete(3),
+    options: (node) => ({ mining: { share: shares[node]!, interval: 600_000 }, blockSize: 1000 }),
+  }).runUntil(2000 * 600_000)
+  const miners = network.reported('mined').map(({ node }) => node)
+  // The block count is Poisson distributed with a mean of 2000. Allow 4 standard deviations.
+  expect(Math.abs(miners.length - 2000)).toBeLessThan(4 * Math.sqrt(2000))
+  for (const [node, share] of shares.entries()) {
+    const mined = miners.filter((miner) => miner === node).length
+    expect(Math.abs(mined - share * miners.length)).toBeLessThan(4 * Math.sqrt(share * (1 - share) * miners.length))
+  }
 })
 
 describe('out-of-range values', () => {

@@ -20,27 +20,21 @@ function lookup(network: ChordNetwork, from: number, target: Id): Report['detail
   return network.do(from, { type: 'lookup', target }).detail
 }
 
-describe('Chord message validation', () => {
-  const id = idOf('somebody')
-  const messages: [what: string, message: unknown][] = [
-    ['a missing request ID', { type: 'ping', sender: id }],
-    ['an unknown type', { type: 'find-node', requestId: 1, sender: id }],
-    ['a missing sender', { type: 'ping', requestId: 1 }],
-    ['a 20-byte sender ID', { type: 'get-neighbors', requestId: 1, sender: idOf('x', 20) }],
-    ['a missing target', { type: 'find-successor', requestId: 1, sender: id }],
-    ['a string target', { type: 'find-successor', requestId: 1, sender: id, target: 'x' }],
-    ['a notify without a sender', { type: 'notify' }],
-    ['a notify with a short sender ID', { type: 'notify', sender: Uint8Array.of(1) }],
-  ]
+const id = idOf('somebody')
+// index.message-guards.test.ts checks every field.
+const messages: [what: string, message: unknown][] = [
+  ['an unknown type', { type: 'find-node', requestId: 1, sender: id }],
+  ['a 20-byte sender ID', { type: 'get-neighbors', requestId: 1, sender: idOf('x', 20) }],
+  ['a notify with a short sender ID', { type: 'notify', sender: Uint8Array.of(1) }],
+]
 
-  test.each(messages)('reports and drops a message with %s', (_, message) => {
-    const network = new ChordNetwork({ size: 2, topology: topologyFromEdges(2, []) })
-    network.simulation.inject(1, 0, message as Message)
-    network.simulation.runUntil(1000)
-    expect(network.reports.map(({ node, event }) => [node, event])).toEqual([[0, 'malformed']])
-    expect(network.simulation.packets.sent).toBe(1)
-    expect(network.nodes[0]!.table.predecessor).toBeUndefined()
-  })
+test.each(messages)('reports and drops a message with %s', (_, message) => {
+  const network = new ChordNetwork({ size: 2, topology: topologyFromEdges(2, []) })
+  network.simulation.inject(1, 0, message as Message)
+  network.simulation.runUntil(1000)
+  expect(network.reports.map(({ node, event }) => [node, event])).toEqual([[0, 'malformed']])
+  expect(network.simulation.packets.sent).toBe(1)
+  expect(network.nodes[0]!.table.predecessor).toBeUndefined()
 })
 
 describe('Chord with Byzantine peers', () => {
@@ -67,8 +61,6 @@ describe('Chord with Byzantine peers', () => {
 
   const corruptions: [what: string, lie: (answer: Answer) => object][] = [
     ['a null contact list', (answer) => ({ ...answer, closer: null })],
-    ['malformed owners', (answer) => ({ ...answer, owners: [1, null] })],
-    ['an invalid address', (answer) => ({ ...answer, closer: [fakeContact(keys[0]!, -1)] })],
     ['the wrong reply type', (answer) => ({ ...answer, type: 'neighbors' })],
     ['the wrong sender ID', (answer) => ({ ...answer, sender: idOf('mask') })],
     [
@@ -139,10 +131,7 @@ describe('Chord with Byzantine peers', () => {
 
   const neighborCorruptions: [what: string, lie: (answer: object) => object][] = [
     ['an invalid predecessor address', (answer) => ({ ...answer, predecessor: fakeContact(keys[0]!, -1) })],
-    ['a string predecessor', (answer) => ({ ...answer, predecessor: 'me' })],
-    ['a boolean predecessor', ({ ...answer }) => ({ type: 'neighbors', ...answer, predecessor: false })],
     ['a null successor list', (answer) => ({ ...answer, successors: null })],
-    ['a fractional successor address', (answer) => ({ ...answer, successors: [{ id: keys[0]!, address: 0.5 }] })],
   ]
 
   test.each(neighborCorruptions)('ignores a neighbors reply with %s', (_, corrupt) => {

@@ -5,7 +5,6 @@ import {
   clockwiseFrom,
   compareIds,
   idOf,
-  idToHex,
   isBetween,
   isStrictlyBetween,
   ownerIn,
@@ -15,26 +14,10 @@ import {
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../../support/fast-check.ts'
-
-/** Generates IDs of equal length. One-byte IDs make duplicates and adjacent IDs likely. */
-const ids = (count: number): fc.Arbitrary<Id[]> =>
-  fc
-    .constantFrom(1, 2, 20, 32)
-    .chain((bytes) =>
-      fc.array(fc.uint8Array({ minLength: bytes, maxLength: bytes }), { minLength: count, maxLength: count }),
-    )
-
-const asNumber = (id: Id): bigint => BigInt(`0x${idToHex(id)}`)
+import { asNumber, forAllIds, ids } from '../../../support/ids.ts'
 
 /** A BigInt reference implementation of clockwise distance. */
 const clockwise = (from: Id, to: Id): bigint => BigInt.asUintN(8 * from.length, asNumber(to) - asNumber(from))
-
-function forAllIds(count: number, property: (...sampled: Id[]) => void): void {
-  fc.assert(
-    fc.property(ids(count), (sampled) => void property(...sampled)),
-    cases(1000),
-  )
-}
 
 describe('ring arithmetic', () => {
   test('compareIds() orders IDs numerically', () => {

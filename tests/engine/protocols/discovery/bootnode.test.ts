@@ -1,37 +1,32 @@
 /** Tests for Bootnode and for MaliciousDiscoveryPeer, the address-poisoning attacker. */
-import { constantLatency, Simulation, topologyFromEdges, type Address, type Host, type Message } from '@peerlab/engine'
+import {
+  constantLatency,
+  Simulation,
+  topologyFromEdges,
+  type Address,
+  type Host,
+  type Message,
+  type Protocol,
+} from '@peerlab/engine'
 import { Bootnode, MaliciousDiscoveryPeer, type DiscoveryMessage, type DiscoveryPeers } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { recordEvents } from '../../../support/reports.ts'
+import { recordEvents, recordSent } from '../../../support/reports.ts'
 
-/** Runs the given protocol at node 0. The other nodes only record what they receive. */
+/** Runs the given protocol at node 0. `say` sends it a message, and returns what it then sends. */
 function around(
-  make: (host: Host<DiscoveryMessage>) => { onMessage(from: Address, message: Message): void },
+  make: (host: Host<DiscoveryMessage>) => Protocol,
   neighbors: readonly (readonly [number, number])[] = [],
 ) {
-  const received: { readonly node: number; readonly message: DiscoveryPeers }[] = []
-  const simulation = new Simulation({
-    seed: 1,
-    topology: topologyFromEdges(8, neighbors, { directed: true }),
-    latency: constantLatency(10),
-    strict: true,
-    protocol: (host, node) =>
-      node === 0
-        ? make(host)
-        : {
-            onMessage: (_from: Address, message: Message) =>
-              void received.push({ node, message: message as DiscoveryPeers }),
-          },
-  })
+  const topology = topologyFromEdges(8, neighbors, { directed: true })
+  const protocol = (host: Host, node: number) => (node === 0 ? make(host) : { onMessage() {} })
+  const simulation = new Simulation({ seed: 1, topology, latency: constantLatency(10), strict: true, protocol })
   const say = (from: number, message: object): readonly string[] => {
-    const before = received.length
     simulation.inject(from, 0, message as Message)
+    const sent = recordSent<DiscoveryPeers>(simulation)
     simulation.runUntil(simulation.now + 30)
-    return received
-      .slice(before)
-      .map(({ node, message: { type, peers } }) =>
-        peers === undefined ? `${type}>${node}` : `${type}>${node}: ${[...peers].sort((a, b) => a - b).join(',')}`,
-      )
+    return sent.map(({ to, message: { type, peers } }) =>
+      peers === undefined ? `${type}>${to}` : `${type}>${to}: ${[...peers].sort((a, b) => a - b).join(',')}`,
+    )
   }
   return { simulation, say }
 }
@@ -73,14 +68,14 @@ describe('a bootnode', () => {
 describe('MaliciousDiscoveryPeer', () => {
   test('dials its bootnodes once per period, and dials each newly learned address only once', () => {
     const { simulation, say } = around((host) => new MaliciousDiscoveryPeer(host, { period: 1000 }), [[0, 7]])
-    const dials: number[] = []
-    simulation.observe({ onSend: (_time, _from, to, { type }) => void (type === 'hello' && dials.push(to)) })
+    const sent = recordSent(simulation)
+    const dials = () => sent.filter(({ message }) => message.type === 'hello').map(({ to }) => to)
     simulation.runUntil(2500)
-    expect(dials).toEqual([7, 7, 7])
+    expect(dials()).toEqual([7, 7, 7])
     expect(say(7, { type: 'welcome' })).toEqual(['get-peers>7'])
     expect(say(7, { type: 'peers', peers: [0, 1, 2, 1] })).toEqual(['hello>1', 'hello>2'])
     expect(say(3, { type: 'full', peers: [1, 4] })).toEqual(expect.arrayContaining(['hello>4']))
-    expect(dials.filter((node) => node === 1)).toHaveLength(1)
+    expect(dials().filter((node) => node === 1)).toHaveLength(1)
   })
 
   test('advertises colluding nodes if it has any, and fake addresses otherwise', () => {

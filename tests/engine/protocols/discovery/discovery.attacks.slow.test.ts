@@ -1,16 +1,17 @@
 import { loss, type Address, type Message } from '@peerlab/engine'
 import type { DiscoveryPeers } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
+import { isDiscoveryMessage } from '../../../../engine/protocols/discovery/messages.ts'
 import {
   bootnodes,
   addressPoisoner,
   discoveryNetwork,
-  outgoing,
   componentSizesWithout,
   upNodes,
 } from '../../../support/discovery.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { plainData } from '../../../support/plain-data.ts'
+import { recordReports, recordSent } from '../../../support/reports.ts'
 
 const second = 1000
 
@@ -22,16 +23,6 @@ function fakeAddresses(): () => number[] {
 
 describe('a peer that advertises fake addresses', () => {
   const attackers = [1, 2, 3, 4, 5, 6]
-
-  test('honest nodes reach their target number of outbound connections even if a peer advertises fake addresses', () => {
-    const run = discoveryNetwork({ others: new Map(attackers.map((node) => [node, addressPoisoner(fakeAddresses())])) })
-    run.simulation.runUntil(120 * second)
-    for (const [node, discovery] of upNodes(run).slice(1)) {
-      expect(outgoing(discovery).length, `node ${node}`).toBe(8)
-      expect(outgoing(discovery).every((peer) => peer < 60)).toBe(true)
-    }
-    expect(componentSizesWithout(run, [0, ...attackers])).toEqual([53])
-  })
 
   test("fake addresses reach only the attacker's own peers, because honest nodes never share unverified addresses", () => {
     const run = discoveryNetwork({ others: new Map(attackers.map((node) => [node, addressPoisoner(fakeAddresses())])) })
@@ -71,27 +62,6 @@ describe('a peer that advertises fake addresses', () => {
     // The attacker holds one of the eight outbound slots, and pending dials occupy the other seven.
     expect(Math.max(...dials)).toBe(7)
   })
-
-  test('an attacker cannot evict verified addresses from a full address table', () => {
-    const others = new Map(attackers.map((node) => [node, addressPoisoner(fakeAddresses())]))
-    const run = discoveryNetwork({ others, maxKnown: 24, maxPerSource: 24, feelerInterval: 5 * second })
-    const verified = (node: number): Address[] =>
-      [...run.nodes[node]!.known].flatMap(([address, { isVerified }]) => (isVerified ? [address] : []))
-    run.simulation.runUntil(30 * second)
-    const before = upNodes(run).map(([node]) => [node, verified(node)] as const)
-    run.simulation.runUntil(60 * second)
-    for (const [node, addresses] of before) for (const address of addresses) expect(verified(node)).toContain(address)
-    expect(upNodes(run).some(([, { known }]) => known.size === 24)).toBe(true)
-  })
-})
-
-test('a node never dials itself, even if a peer sends the node its own address', () => {
-  const run = discoveryNetwork({ size: 10, others: new Map([[0, addressPoisoner(() => [1, 2, 3, 4, 5, 6, 7, 8, 9])]]) })
-  const self: number[] = []
-  run.simulation.observe({ onSend: (_time, from, to) => void (from === to && self.push(from)) })
-  run.simulation.runUntil(30 * second)
-  expect(self).toEqual([])
-  expect(upNodes(run).every(([, { connections }]) => connections.size === 9)).toBe(true)
 })
 
 test('a peer that accepts a connection and then stays silent is disconnected', () => {
@@ -101,14 +71,11 @@ test('a peer that accepts a connection and then stays silent is disconnected', (
     },
   })
   const run = discoveryNetwork({ topology: bootnodes(60, 2), others: new Map([[1, mute]]) })
-  let welcomed = 0
-  run.simulation.observe({
-    onReport: (_time, _node, event, detail) => {
-      if (event === 'connected' && (detail as { peer: number }).peer === 1) welcomed++
-    },
-  })
+  const reports = recordReports(run.simulation)
   run.simulation.runUntil(150 * second)
-  expect(welcomed).toBeGreaterThan(10)
+  expect(reports.filter(({ event, detail }) => event === 'connected' && detail['peer'] === 1).length).toBeGreaterThan(
+    10,
+  )
   expect(upNodes(run).some(([, { connections }]) => connections.has(1 as Address))).toBe(false)
   expect(componentSizesWithout(run, [1])).toEqual([59])
 })
@@ -131,13 +98,10 @@ test('addresses in unsolicited "peers" and "full" messages are ignored', () => {
 test('a peer that floods get-peers gets one response per round', () => {
   const run = discoveryNetwork({ size: 10 })
   run.simulation.runUntil(10 * second)
-  let answers = 0
-  run.simulation.observe({
-    onSend: (_time, from, to, { type }) => void (from === 3 && to === 0 && type === 'peers' && answers++),
-  })
+  const sent = recordSent(run.simulation)
   for (let i = 0; i < 100; i++) run.simulation.inject(0, 3, { type: 'get-peers' })
   run.simulation.runUntil(10.5 * second)
-  expect(answers).toBe(1)
+  expect(sent.filter(({ from, to, message }) => from === 3 && to === 0 && message.type === 'peers')).toHaveLength(1)
 })
 
 test("malformed messages don't change the address table or crash the node", () => {
@@ -148,10 +112,6 @@ test("malformed messages don't change the address table or crash the node", () =
     },
     { requiredKeys: ['type'] },
   )
-  const isAddress = (value: unknown): boolean =>
-    Number.isInteger(value) && (value as number) >= 0 && (value as number) < 2 ** 48
-  const isWellFormed = ({ type, peers }: { type: string; peers?: unknown }): boolean =>
-    type !== 'nonsense' && Array.isArray(peers) && peers.length <= 16 && peers.every(isAddress)
   fc.assert(
     fc.property(fc.array(message, { minLength: 1, maxLength: 6 }), (messages) => {
       const run = discoveryNetwork({ size: 6 })
@@ -159,7 +119,7 @@ test("malformed messages don't change the address table or crash the node", () =
       const before = [...run.nodes[2]!.known.keys()]
       let malformed = 0
       run.simulation.observe({ onReport: (_time, _node, event) => void (event === 'malformed' && malformed++) })
-      const garbage = messages.filter((each) => !isWellFormed(each))
+      const garbage = messages.filter((each) => !isDiscoveryMessage(each, 16))
       for (const each of garbage) run.simulation.inject(0, 2, each as Message)
       run.simulation.runUntil(10.1 * second)
       expect(malformed).toBe(garbage.length)

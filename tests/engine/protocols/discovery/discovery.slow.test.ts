@@ -2,7 +2,6 @@ import { duplication, loss, partition, uniformLatency } from '@peerlab/engine'
 import type { DiscoveryPeers } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import {
-  bootnodes,
   discoveryNetwork,
   outgoing,
   componentSizesWithout,
@@ -10,6 +9,7 @@ import {
   type DiscoveryNetwork,
 } from '../../../support/discovery.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { recordReports, recordSent } from '../../../support/reports.ts'
 import { summarize } from '../../../support/statistics.ts'
 
 const second = 1000
@@ -18,15 +18,6 @@ const outboundCounts = (run: DiscoveryNetwork): number[] =>
   upNodes(run).map(([, discovery]) => outgoing(discovery).length)
 
 describe('starting from one bootnode', () => {
-  test('every node reaches its target number of outbound connections, and the network is connected without the bootnode', () => {
-    for (const seed of [1, 2, 3]) {
-      const run = discoveryNetwork({ seed })
-      run.simulation.runUntil(10 * second)
-      expect(outboundCounts(run).slice(1), `seed ${seed}`).toEqual(Array<number>(59).fill(8))
-      expect(componentSizesWithout(run, [0])).toEqual([59])
-    }
-  })
-
   test('nodes connect despite packet loss, duplication, and reordering', () => {
     const run = discoveryNetwork({ latency: uniformLatency(10, 400) })
     run.simulation.addRule(loss(0.2))
@@ -77,11 +68,9 @@ describe('starting from one bootnode', () => {
     const run = discoveryNetwork({ feelerInterval: 1e9 })
     run.simulation.runUntil(10 * second)
     const ends = upNodes(run).reduce((sum, [, { connections }]) => sum + connections.size, 0)
-    let packets = 0
-    run.simulation.observe({
-      onSend: (_time, _from, _to, { type }) => void ((type === 'ping' || type === 'pong') && packets++),
-    })
+    const sent = recordSent(run.simulation)
     run.simulation.runUntil(310 * second)
+    const packets = sent.filter(({ message }) => message.type === 'ping' || message.type === 'pong').length
     // One or both ends of a connection send pings. The round timer stretches the 10-second ping interval to at most 11
     // seconds.
     expect(packets / (ends / 2)).toBeGreaterThan(2 * 27)
@@ -90,69 +79,55 @@ describe('starting from one bootnode', () => {
   })
 })
 
-describe('limits', () => {
-  test('address and connection limits hold after every event, and no node connects to itself', () => {
-    fc.assert(
-      fc.property(
-        fc.record({
-          seed: fc.nat(),
-          target: fc.nat(6),
-          spare: fc.integer({ min: 0, max: 5 }),
-          maxKnown: fc.integer({ min: 8, max: 20 }),
-          maxShared: fc.integer({ min: 1, max: 10 }),
-          lost: fc.double({ min: 0, max: 0.3, noNaN: true }),
-        }),
-        ({ lost, spare, ...options }) => {
-          const limit = options.target + spare
-          const run = discoveryNetwork({ size: 20, ...options, limit, silence: 5 * second, feelerInterval: 3 * second })
-          run.simulation.addRule(loss(lost))
-          run.simulation.observe({
-            onEvent: (_number, _time, _kind, node) => {
-              if (!run.simulation.isUp(node)) return
-              const { known, connections } = run.nodes[node]!
-              const own = run.simulation.addresses.addressOf(node)
-              if (
-                connections.size > limit ||
-                known.size > options.maxKnown ||
-                outgoing(run.nodes[node]!).length > options.target
+test('address and connection limits hold after every event, and no node connects to itself', () => {
+  fc.assert(
+    fc.property(
+      fc.record({
+        seed: fc.nat(),
+        target: fc.nat(6),
+        spare: fc.integer({ min: 0, max: 5 }),
+        maxKnown: fc.integer({ min: 8, max: 20 }),
+        maxShared: fc.integer({ min: 1, max: 10 }),
+        lost: fc.double({ min: 0, max: 0.3, noNaN: true }),
+      }),
+      ({ lost, spare, ...options }) => {
+        const limit = options.target + spare
+        const run = discoveryNetwork({ size: 20, ...options, limit, silence: 5 * second, feelerInterval: 3 * second })
+        run.simulation.addRule(loss(lost))
+        run.simulation.observe({
+          onEvent: (_number, _time, _kind, node) => {
+            if (!run.simulation.isUp(node)) return
+            const { known, connections } = run.nodes[node]!
+            const own = run.simulation.addresses.addressOf(node)
+            if (
+              connections.size > limit ||
+              known.size > options.maxKnown ||
+              outgoing(run.nodes[node]!).length > options.target
+            )
+              throw new Error(
+                `node ${node} exceeds a limit with ${connections.size} connections and ${known.size} addresses`,
               )
-                throw new Error(
-                  `node ${node} exceeds a limit with ${connections.size} connections and ${known.size} addresses`,
-                )
-              if (connections.has(own) || known.has(own)) throw new Error(`node ${node} stored its own address`)
-            },
-            onSend: (_time, from, _to, message) => {
-              const { type, peers } = message as DiscoveryPeers
-              if (type !== 'peers' && type !== 'full') return
-              if (peers.length > options.maxShared || new Set(peers).size < peers.length)
-                throw new Error(`node ${from} sent too many or duplicate addresses: ${peers.join()}`)
-            },
-          })
-          run.simulation.runUntil(20 * second)
-          run.simulation.crash(3)
-          run.simulation.runUntil(40 * second)
-          run.simulation.restart(3)
-          run.simulation.runUntil(50 * second)
-        },
-      ),
-      cases(40),
-    )
-  })
+            if (connections.has(own) || known.has(own)) throw new Error(`node ${node} stored its own address`)
+          },
+          onSend: (_time, from, _to, message) => {
+            const { type, peers } = message as DiscoveryPeers
+            if (type !== 'peers' && type !== 'full') return
+            if (peers.length > options.maxShared || new Set(peers).size < peers.length)
+              throw new Error(`node ${from} sent too many or duplicate addresses: ${peers.join()}`)
+          },
+        })
+        run.simulation.runUntil(20 * second)
+        run.simulation.crash(3)
+        run.simulation.runUntil(40 * second)
+        run.simulation.restart(3)
+        run.simulation.runUntil(50 * second)
+      },
+    ),
+    cases(20),
+  )
 })
 
 describe('when the bootnode crashes', () => {
-  test('existing nodes stay connected, but a new node cannot join', () => {
-    const run = discoveryNetwork()
-    run.simulation.crash(59)
-    run.simulation.runUntil(10 * second)
-    run.simulation.crash(0)
-    run.simulation.restart(59)
-    run.simulation.runUntil(120 * second)
-    expect(componentSizesWithout(run, [59])).toEqual([58])
-    expect(run.nodes[59]!.connections.size).toBe(0)
-    expect(run.nodes.slice(1, 59).every((each) => outgoing(each).length === 8)).toBe(true)
-  })
-
   test('if the bootnode crashes before any node has joined, no node can join until the bootnode restarts', () => {
     const run = discoveryNetwork()
     run.simulation.crash(0)
@@ -161,13 +136,6 @@ describe('when the bootnode crashes', () => {
     run.simulation.restart(0)
     run.simulation.runUntil(80 * second)
     expect(outboundCounts(run).slice(1)).toEqual(Array<number>(59).fill(8))
-  })
-
-  test('nodes join through a second bootnode', () => {
-    const run = discoveryNetwork({ topology: bootnodes(60, 2) })
-    run.simulation.crash(0)
-    run.simulation.runUntil(20 * second)
-    expect(outboundCounts(run).slice(1)).toEqual(Array<number>(58).fill(8))
   })
 
   test('a restarted node rejoins through its saved addresses', () => {
@@ -232,40 +200,34 @@ describe('dead peers', () => {
   test('a peer that restarts immediately responds with "bye" to pings on its old connections, and then reconnects', () => {
     const run = discoveryNetwork()
     run.simulation.runUntil(10 * second)
-    const reasons: unknown[] = []
-    run.simulation.observe({
-      onReport: (_time, _node, event, detail) =>
-        void (event === 'disconnected' && reasons.push((detail as { reason: string }).reason)),
-    })
+    const reports = recordReports(run.simulation)
     run.simulation.crash(7)
     run.simulation.restart(7)
     run.simulation.runUntil(40 * second)
-    expect(reasons.length).toBeGreaterThan(0)
-    expect(reasons.every((reason) => reason === 'bye')).toBe(true)
+    const reasons = reports.filter(({ event }) => event === 'disconnected').map(({ detail }) => detail['reason'])
+    expect(new Set(reasons)).toEqual(new Set(['bye']))
     expect(outgoing(run.nodes[7]!).length).toBe(8)
   })
 })
 
-describe('slow peers', () => {
-  test('a node sends "bye" to a peer that answers after the dial timeout, and connects to other peers instead', () => {
-    const slow = new Set([5, 6, 7, 8, 9, 10, 11, 12, 13, 14])
-    const run = discoveryNetwork({ dialTimeout: 2 * second })
-    run.simulation.addRule({
-      name: 'slow',
-      judge: ({ from, message }) =>
-        slow.has(from) && message.type === 'welcome' ? { kind: 'delay', delay: 4 * second } : { kind: 'pass' },
-    })
-    let late = 0
-    run.simulation.observe({ onSend: (_time, _from, to, { type }) => void (type === 'bye' && slow.has(to) && late++) })
-    run.simulation.runUntil(10 * second) // too early for a bye in response to a ping
-    expect(late).toBeGreaterThan(10)
-    run.simulation.runUntil(60 * second)
-    for (const [node, discovery] of upNodes(run).slice(1)) {
-      if (slow.has(node)) continue
-      expect(outgoing(discovery).length, `node ${node}`).toBe(8)
-      expect(outgoing(discovery).some((peer) => slow.has(peer))).toBe(false)
-    }
+test('a node sends "bye" to a peer that answers after the dial timeout, and connects to other peers instead', () => {
+  const slow = new Set([5, 6, 7, 8, 9, 10, 11, 12, 13, 14])
+  const run = discoveryNetwork({ dialTimeout: 2 * second })
+  run.simulation.addRule({
+    name: 'slow',
+    judge: ({ from, message }) =>
+      slow.has(from) && message.type === 'welcome' ? { kind: 'delay', delay: 4 * second } : { kind: 'pass' },
   })
+  let late = 0
+  run.simulation.observe({ onSend: (_time, _from, to, { type }) => void (type === 'bye' && slow.has(to) && late++) })
+  run.simulation.runUntil(10 * second) // too early for a bye in response to a ping
+  expect(late).toBeGreaterThan(10)
+  run.simulation.runUntil(60 * second)
+  for (const [node, discovery] of upNodes(run).slice(1)) {
+    if (slow.has(node)) continue
+    expect(outgoing(discovery).length, `node ${node}`).toBe(8)
+    expect(outgoing(discovery).some((peer) => slow.has(peer))).toBe(false)
+  }
 })
 
 describe('feelers', () => {

@@ -2,7 +2,7 @@ import { partition, star, topologyFromEdges } from '@peerlab/engine'
 import { ethereumBlockScoring, ethereumScoring, type GossipSubOptions, type Scoring } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { expectBetween } from '../../../support/expect-between.ts'
-import { stubPeer, addressOf, GossipSubNetwork } from '../../../support/gossipsub.ts'
+import { addressOf, GossipSubNetwork } from '../../../support/gossipsub.ts'
 
 const scoring: Scoring = ethereumScoring({ news: ethereumBlockScoring })
 
@@ -14,7 +14,6 @@ describe('a spammer', () => {
     const network = new GossipSubNetwork({
       options: { scoring: steady, validate },
       otherNodes: [0],
-      others: stubPeer(),
     })
     network.runUntil(5000)
     const victim = network.simulation.topology.neighbors(0)[0]!
@@ -42,24 +41,13 @@ describe('a spammer', () => {
     const topology = star(3)
     const steady = { ...scoring, decayInterval: 3_600_000 }
     const options = { scoring: steady, validate }
-    const network = new GossipSubNetwork({ topology, options, otherNodes: [1, 2], others: stubPeer() }).runUntil(1500)
+    const network = new GossipSubNetwork({ topology, options, otherNodes: [1, 2] }).runUntil(1500)
     for (const node of [1, 1, 1, 2]) {
       network.inject(node, 0, { type: 'publish', topic: 'news', id: 'spam', payload: 'spam' })
     }
     network.runUntil(1900)
     expect(network.node(0).scoreOf(addressOf(1))).toBe(0.5 * -99 * 9)
     expect(network.node(0).scoreOf(addressOf(2))).toBe(0.5 * -99)
-  })
-
-  test("a spammer's invalid messages don't spread beyond its direct neighbors", () => {
-    const network = new GossipSubNetwork({ options: { scoring, validate }, otherNodes: [0], others: stubPeer() })
-    network.runUntil(5000)
-    for (const peer of network.simulation.topology.neighbors(0)) {
-      network.inject(0, peer, { type: 'publish', topic: 'news', id: 'spam', payload: 'spam' })
-    }
-    network.runUntil(10_000)
-    expect(network.reported('delivered')).toEqual([])
-    expect(network.sentOf('publish').filter(({ from }) => from !== 0)).toEqual([])
   })
 
   test('a spammer is never grafted while its score is negative, unlike peers with positive scores', () => {
@@ -76,24 +64,22 @@ describe('a spammer', () => {
   })
 })
 
-describe('a peer that grafts during its backoff', () => {
-  test('a GRAFT during the backoff gets a double penalty within 10 seconds of the PRUNE, and a single penalty after that', () => {
-    const topology = topologyFromEdges(2, [[0, 1]])
-    const network = new GossipSubNetwork({ topology, options: { scoring }, otherNodes: [1], others: stubPeer() })
-    network.runUntil(2000)
-    network.inject(1, 0, { type: 'prune', number: 2, topic: 'news', backoff: 60_000, peers: [] })
-    network.runUntil(3000)
-    network.inject(1, 0, { type: 'graft', number: 3, topic: 'news' })
-    network.runUntil(20_000)
-    network.inject(1, 0, { type: 'graft', number: 4, topic: 'news' })
-    network.runUntil(21_000)
-    expect(network.reported('penalized').map(({ detail }) => detail)).toEqual([
-      { peer: 1, times: 2, reason: 'early graft' },
-      { peer: 1, times: 1, reason: 'early graft' },
-    ])
-    expect(network.node(0).scoreOf(addressOf(1))).toBeLessThan(0)
-    expect(network.meshOf(0)).toEqual([])
-  })
+test('a GRAFT during the backoff gets a double penalty within 10 seconds of the PRUNE, and a single penalty after that', () => {
+  const topology = topologyFromEdges(2, [[0, 1]])
+  const network = new GossipSubNetwork({ topology, options: { scoring }, otherNodes: [1] })
+  network.runUntil(2000)
+  network.inject(1, 0, { type: 'prune', number: 2, topic: 'news', backoff: 60_000, peers: [] })
+  network.runUntil(3000)
+  network.inject(1, 0, { type: 'graft', number: 3, topic: 'news' })
+  network.runUntil(20_000)
+  network.inject(1, 0, { type: 'graft', number: 4, topic: 'news' })
+  network.runUntil(21_000)
+  expect(network.reported('penalized').map(({ detail }) => detail)).toEqual([
+    { peer: 1, times: 2, reason: 'early graft' },
+    { peer: 1, times: 1, reason: 'early graft' },
+  ])
+  expect(network.node(0).scoreOf(addressOf(1))).toBeLessThan(0)
+  expect(network.meshOf(0)).toEqual([])
 })
 
 describe("a peer's score in a running network", () => {
@@ -146,7 +132,6 @@ describe("a peer's score in a running network", () => {
       topology: star(4),
       options: { scoring: meshTimeScoring, timing: 'rounds' },
       otherNodes: [1, 2, 3],
-      others: stubPeer(),
       minLatency: 10,
       maxLatency: 10,
     }).runUntil(3500)
@@ -163,13 +148,11 @@ describe("a peer's score in a running network", () => {
 })
 
 describe('gossip', () => {
-  const pair = topologyFromEdges(2, [[0, 1]])
   const options: GossipSubOptions = { scoring, timing: 'rounds' }
+  const withStubPeer = () => new GossipSubNetwork({ topology: star(2), options, otherNodes: [1] }).runUntil(2500)
 
   test('a peer is penalized if it announces a message that never arrives', () => {
-    const network = new GossipSubNetwork({ topology: pair, options, otherNodes: [1], others: stubPeer() }).runUntil(
-      2500,
-    )
+    const network = withStubPeer()
     network.inject(1, 0, { type: 'ihave', topic: 'news', ids: ['a', 'b', 'c'] })
     expect(network.runUntil(5000).reported('penalized')).toEqual([])
     network.runUntil(7500)
@@ -180,11 +163,8 @@ describe('gossip', () => {
   })
 
   test("doesn't penalize the announcing peer if another peer delivers the message", () => {
-    const topology = topologyFromEdges(3, [
-      [0, 1],
-      [0, 2],
-    ])
-    const network = new GossipSubNetwork({ topology, options, otherNodes: [1, 2], others: stubPeer() }).runUntil(2500)
+    const topology = star(3)
+    const network = new GossipSubNetwork({ topology, options, otherNodes: [1, 2] }).runUntil(2500)
     network.inject(1, 0, { type: 'ihave', topic: 'news', ids: ['a'] })
     network.runUntil(3000)
     network.inject(2, 0, { type: 'publish', topic: 'news', id: 'a', payload: 1 })
@@ -195,30 +175,26 @@ describe('gossip', () => {
     const ids = (from: number, count: number): string[] => Array.from({ length: count }, (_, i) => `m${from + i}`)
     const requestedCounts = (network: GossipSubNetwork): number[] =>
       network.sentOf('iwant').map(({ message }) => message.ids.length)
-    const many = new GossipSubNetwork({ topology: pair, options, otherNodes: [1], others: stubPeer() }).runUntil(2500)
+    const many = withStubPeer()
     for (let i = 0; i < 3; i++) many.inject(1, 0, { type: 'ihave', topic: 'news', ids: ids(i * 3000, 3000) })
     expect(requestedCounts(many.runUntil(2900))).toEqual([3000, 2000])
     many.runUntil(3100)
     many.inject(1, 0, { type: 'ihave', topic: 'news', ids: ids(0, 10) })
     expect(requestedCounts(many.runUntil(3500))).toEqual([3000, 2000, 10])
-    const often = new GossipSubNetwork({ topology: pair, options, otherNodes: [1], others: stubPeer() }).runUntil(2500)
+    const often = withStubPeer()
     for (let i = 0; i < 15; i++) often.inject(1, 0, { type: 'ihave', topic: 'news', ids: [`m${i}`] })
     expect(requestedCounts(often.runUntil(2900)).length).toBe(10)
   })
 
   test('requests an ID once even if an IHAVE repeats it', () => {
-    const network = new GossipSubNetwork({ topology: pair, options, otherNodes: [1], others: stubPeer() }).runUntil(
-      2500,
-    )
+    const network = withStubPeer()
     network.inject(1, 0, { type: 'ihave', topic: 'news', ids: ['a', 'a', 'b', 'a'] })
     network.runUntil(2900)
     expect(network.sentOf('iwant').map(({ message }) => message.ids.toSorted())).toEqual([['a', 'b']])
   })
 
   test("a node answers a peer's IWANT requests for the same message at most three times", () => {
-    const network = new GossipSubNetwork({ topology: pair, options, otherNodes: [1], others: stubPeer() }).runUntil(
-      2500,
-    )
+    const network = withStubPeer()
     network.publish(0, 'm')
     for (let i = 0; i < 6; i++) network.inject(1, 0, { type: 'iwant', ids: ['m', 'unknown', 'm'] })
     network.runUntil(2900)
@@ -231,7 +207,6 @@ describe('gossip', () => {
       topology: star(3),
       options: { ...options, scoring: bad, floodPublish: false },
       otherNodes: [1],
-      others: stubPeer(),
     }).runUntil(2500)
     network.publish(0, 'm')
     network.inject(1, 0, { type: 'ihave', topic: 'news', ids: ['a'] })
@@ -260,12 +235,8 @@ describe('published messages', () => {
       options: (node) => (node === 0 ? { topics: [], floodPublish: false, scoring: scores } : {}),
     }).runUntil(5000)
     network.publish(0, 'm')
-    expect(
-      network
-        .node(0)
-        .fanoutOf('news')
-        .toSorted((a, b) => a - b),
-    ).toEqual([2, 3])
+    const fanout = network.node(0).fanoutOf('news')
+    expect(fanout.toSorted((a, b) => a - b)).toEqual([2, 3])
     appScore = -9000
     network.runUntil(7000)
     expect(network.node(0).fanoutOf('news')).toEqual([3])
@@ -320,7 +291,7 @@ describe('peer exchange', () => {
   })
 
   test('a node dials at most 16 of the fake addresses that a high-scoring attacker suggests', () => {
-    const network = new GossipSubNetwork({ topology: star(2), otherNodes: [1], others: stubPeer() }).runUntil(2000)
+    const network = new GossipSubNetwork({ topology: star(2), otherNodes: [1] }).runUntil(2000)
     const peers = Array.from({ length: 500 }, (_, i) => addressOf(1000 + i))
     network.inject(1, 0, { type: 'prune', number: 9_000_000, topic: 'news', backoff: 1000, peers })
     let dialed = new Set<string>()
@@ -343,7 +314,6 @@ describe('opportunistic grafting', () => {
       topology: star(30),
       options: { scoring: own },
       otherNodes: Array.from({ length: 29 }, (_, i) => 1 + i),
-      others: stubPeer(),
     })
     expect(network.runUntil(65_000).meshOf(0).length).toBe(6)
   })
@@ -355,7 +325,6 @@ describe('opportunistic grafting', () => {
       topology: star(30),
       options: (node) => (node === 0 ? { scoring: own, dHigh: 29, timing: 'rounds' } : { timing: 'rounds' }),
       otherNodes: Array.from({ length: 9 }, (_, i) => 21 + i),
-      others: stubPeer(),
     })
     // Nodes 21 to 29 never send GRAFT, and they subscribe only after the mesh has filled.
     const undo = network.simulation.addRule(partition([21, 22, 23, 24, 25, 26, 27, 28, 29]))

@@ -36,11 +36,8 @@ describe('a message', () => {
     )
   })
 
-  test('a published message reaches every node under 20% packet loss through IHAVE and IWANT', () => {
+  test('a published message reaches every node under 20% packet loss, but only with IHAVE and IWANT', () => {
     for (const seed of [1, 2, 3]) expect(missedUnderLoss(seed, thin)).toBe(0)
-  })
-
-  test('a message misses some nodes under 20% packet loss without lazy gossip', () => {
     for (const seed of [1, 2, 3]) expect(missedUnderLoss(seed, { ...thin, ...noGossip })).toBeGreaterThan(0)
   })
 
@@ -209,27 +206,25 @@ describe('the message cache', () => {
   })
 })
 
-describe('the seen cache', () => {
-  test('the seen cache remembers a message ID for exactly the configured TTL', () => {
-    fc.assert(
-      fc.property(
-        fc.array(fc.record({ id: fc.constantFrom('a', 'b', 'c', 'd'), pause: fc.integer({ min: 0, max: 80 }) })),
-        (arrivals) => {
-          const seen = new SeenCache(100)
-          const first = new Map<string, number>()
-          let now = 0
-          for (const { id, pause } of arrivals) {
-            now += pause
-            if (pause % 2 === 0) seen.expire(now)
-            const isNew = now - (first.get(id) ?? -Infinity) >= 100
-            expect(seen.get(id, now) === undefined).toBe(isNew)
-            if (!isNew) continue
-            first.set(id, now)
-            seen.put(id, now, 'accept')
-          }
-        },
-      ),
-      cases(300),
-    )
-  })
+test('the seen cache remembers a message ID for exactly the configured TTL', () => {
+  fc.assert(
+    fc.property(
+      fc.array(fc.record({ id: fc.constantFrom('a', 'b', 'c', 'd'), pause: fc.integer({ min: 0, max: 80 }) })),
+      (arrivals) => {
+        const seen = new SeenCache(100)
+        const first = new Map<string, number>()
+        let now = 0
+        for (const { id, pause } of arrivals) {
+          now += pause
+          if (pause % 2 === 0) seen.expire(now)
+          const isNew = now - (first.get(id) ?? -Infinity) >= 100
+          expect(seen.get(id, now) === undefined).toBe(isNew)
+          if (!isNew) continue
+          first.set(id, now)
+          seen.put(id, now, 'accept')
+        }
+      },
+    ),
+    cases(300),
+  )
 })

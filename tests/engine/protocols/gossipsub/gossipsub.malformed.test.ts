@@ -37,47 +37,37 @@ const malformed = fc.record(
   { requiredKeys: ['type'] },
 )
 
-describe('arbitrary messages from a peer', () => {
-  test('arbitrary messages never crash a node, push its mesh degree out of bounds, or block honest messages', () => {
-    const messages = fc.array(fc.oneof(wellFormed, malformed), { minLength: 1, maxLength: 40 })
-    fc.assert(
-      fc.property(fc.nat(), messages, (seed, list) => {
-        let sentCount = 0
-        const fuzzer = node(() => ({
-          onStart: (host) => host.setTimer('speak', 300),
-          onTimer: (host) => {
-            host.send(addressOf(0), list[sentCount++] as unknown as Message)
-            if (sentCount < list.length) host.setTimer('speak', 300)
-          },
-        }))
-        const options = { topics: ['news', 'sports'] }
-        const network = new GossipSubNetwork({ seed, topology: star(12), options, otherNodes: [1], others: fuzzer })
-        network.runUntil(20_000)
-        expect(sentCount).toBe(list.length)
-        network.publish(0, 'ours')
-        network.runUntil(30_000)
-        expect(network.missedDeliveries).toBe(1)
-        expect(network.meshOf(0).length).toBeGreaterThanOrEqual(5)
-        expect(network.meshOf(0).length).toBeLessThanOrEqual(12)
-      }),
-      cases(150),
-    )
-  })
+test('arbitrary messages never crash a node, push its mesh degree out of bounds, or block honest messages', () => {
+  const messages = fc.array(fc.oneof(wellFormed, malformed), { minLength: 1, maxLength: 40 })
+  fc.assert(
+    fc.property(fc.nat(), messages, (seed, list) => {
+      let sentCount = 0
+      const fuzzer = node(() => ({
+        onStart: (host) => host.setTimer('speak', 300),
+        onTimer: (host) => {
+          host.send(addressOf(0), list[sentCount++] as unknown as Message)
+          if (sentCount < list.length) host.setTimer('speak', 300)
+        },
+      }))
+      const options = { topics: ['news', 'sports'] }
+      const network = new GossipSubNetwork({ seed, topology: star(12), options, otherNodes: [1], others: fuzzer })
+      network.runUntil(20_000)
+      expect(sentCount).toBe(list.length)
+      network.publish(0, 'ours')
+      network.runUntil(30_000)
+      expect(network.missedDeliveries).toBe(1)
+      expect(network.meshOf(0).length).toBeGreaterThanOrEqual(5)
+      expect(network.meshOf(0).length).toBeLessThanOrEqual(12)
+    }),
+    cases(150),
+  )
 })
 
 describe('malformed messages', () => {
+  // index.message-guards.test.ts checks every field.
   test.each([
     ['an unknown type', { type: 'dance' }],
     ['a GRAFT without a topic', { type: 'graft', number: 1 }],
-    ['a negative sequence number', { type: 'graft', number: -1, topic: 'news' }],
-    ['a numeric topic', { type: 'ihave', topic: 3, ids: [] }],
-    ['numeric message IDs', { type: 'iwant', ids: [1, 2] }],
-    ['an IWANT with more than 10,000 IDs', { type: 'iwant', ids: Array.from({ length: 10_001 }, String) }],
-    ['a message ID longer than 256 characters', { type: 'publish', topic: 'news', id: 'x'.repeat(257), payload: 1 }],
-    ['a message without a payload', { type: 'publish', topic: 'news', id: 'x' }],
-    ['a negative backoff', { type: 'prune', number: 1, topic: 'news', backoff: -1, peers: [] }],
-    ['an out-of-range peer address', { type: 'prune', number: 1, topic: 'news', backoff: 1, peers: [2 ** 49] }],
-    ['a topic list that is not an array', { type: 'subscribe', number: 1, born: 1, topics: 'news' }],
   ])('%s is dropped and reported', (_what, message: Message) => {
     const network = new GossipSubNetwork({ topology: star(3) }).runUntil(3000)
     network.inject(1, 0, message as never)

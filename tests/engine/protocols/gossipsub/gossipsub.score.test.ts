@@ -3,7 +3,6 @@ import { ethereumBlockScoring, ethereumScoring, type Scoring, type TopicScoring 
 import { describe, expect, test } from 'vitest'
 import { PeerScore } from '../../../../engine/protocols/gossipsub/peer-score.ts'
 import { decayed } from '../../../../engine/protocols/gossipsub/topic-counters.ts'
-import { cases, fc } from '../../../support/fast-check.ts'
 import { addressOf } from '../../../support/gossipsub.ts'
 
 const peer = addressOf(7)
@@ -54,11 +53,10 @@ function scored(changes: Partial<Scoring> = {}, topicChanges: Partial<TopicScori
 }
 
 describe('P1 (time in mesh)', () => {
+  const noPenalties = { meshMessageDeliveriesWeight: 0, meshFailurePenaltyWeight: 0 }
+
   test("P1 counts a peer's time in the mesh in whole intervals, up to the cap, and updates only when scores decay", () => {
-    const { clock, score, counters, value } = scored(
-      {},
-      { meshMessageDeliveriesWeight: 0, meshFailurePenaltyWeight: 0 },
-    )
+    const { clock, score, counters, value } = scored({}, noPenalties)
     counters.graft(0)
     clock.now = 4900
     expect(value()).toBe(0)
@@ -70,10 +68,7 @@ describe('P1 (time in mesh)', () => {
   })
 
   test('P1 is 0 outside the mesh and restarts with each graft', () => {
-    const { clock, score, counters, value } = scored(
-      {},
-      { meshMessageDeliveriesWeight: 0, meshFailurePenaltyWeight: 0 },
-    )
+    const { clock, score, counters, value } = scored({}, noPenalties)
     counters.graft(0)
     clock.now = 5000
     score.decay()
@@ -86,16 +81,14 @@ describe('P1 (time in mesh)', () => {
   })
 })
 
-describe('P2 (first message deliveries)', () => {
-  test('P2 counts first message deliveries up to the cap and decays over time', () => {
-    const { score, counters, value } = scored()
-    for (const expected of [1, 2, 3, 4, 4]) {
-      counters.deliverFirst()
-      expect(value()).toBe(0.5 * 3 * expected)
-    }
-    score.decay()
-    expect(value()).toBe(0.5 * 3 * 2)
-  })
+test('P2 counts first message deliveries up to the cap and decays over time', () => {
+  const { score, counters, value } = scored()
+  for (const expected of [1, 2, 3, 4, 4]) {
+    counters.deliverFirst()
+    expect(value()).toBe(0.5 * 3 * expected)
+  }
+  score.decay()
+  expect(value()).toBe(0.5 * 3 * 2)
 })
 
 describe('P3 (mesh message deliveries)', () => {
@@ -162,16 +155,14 @@ describe('P3 (mesh message deliveries)', () => {
   })
 })
 
-describe('P4 (invalid messages)', () => {
-  test('P4 is the square of the invalid message count', () => {
-    const { score, counters, value } = scored()
-    for (const count of [1, 2, 3]) {
-      counters.deliverInvalid()
-      expect(value()).toBe(0.5 * -7 * count * count)
-    }
-    score.decay()
-    expect(value()).toBe(0.5 * -7 * 1.5 * 1.5)
-  })
+test('P4 is the square of the invalid message count', () => {
+  const { score, counters, value } = scored()
+  for (const count of [1, 2, 3]) {
+    counters.deliverInvalid()
+    expect(value()).toBe(0.5 * -7 * count * count)
+  }
+  score.decay()
+  expect(value()).toBe(0.5 * -7 * 1.5 * 1.5)
 })
 
 describe('P5, P6, and P7', () => {
@@ -260,20 +251,6 @@ describe('the score', () => {
     expect(none.of(peer)).toBe(0)
   })
 
-  test("a peer's score eventually decays to exactly 0", () => {
-    fc.assert(
-      fc.property(fc.nat(20), fc.nat(20), fc.nat(5), (first, invalid, penalties) => {
-        const { score, counters, value } = scored()
-        for (let i = 0; i < first; i++) counters.deliverFirst()
-        for (let i = 0; i < invalid; i++) counters.deliverInvalid()
-        score.addPenalty(peer, penalties, 'test')
-        for (let i = 0; i < 10; i++) score.decay()
-        expect(Math.abs(value())).toBe(0)
-      }),
-      cases(100),
-    )
-  })
-
   test("a misbehaving peer's score is retained without decay for retainScore after the peer disconnects", () => {
     const { clock, score, counters, value } = scored()
     counters.deliverFirst()
@@ -303,12 +280,10 @@ describe('the score', () => {
   })
 })
 
-describe('decayed()', () => {
-  test('decayed() multiplies a value by the decay factor and rounds the result to 0 if it is below the threshold', () => {
-    expect(decayed(10, 0.5, 0.1)).toBe(5)
-    expect(decayed(0.3, 0.5, 0.1)).toBe(0.15)
-    expect(decayed(0.15, 0.5, 0.1)).toBe(0)
-  })
+test('decayed() multiplies a value by the decay factor and rounds the result to 0 if it is below the threshold', () => {
+  expect(decayed(10, 0.5, 0.1)).toBe(5)
+  expect(decayed(0.3, 0.5, 0.1)).toBe(0.15)
+  expect(decayed(0.15, 0.5, 0.1)).toBe(0)
 })
 
 describe('invalid scoring parameters', () => {

@@ -1,7 +1,7 @@
 import { star } from '@peerlab/engine'
 import type { GossipSubMessage, GossipSubOptions, Publication } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { GossipSubNetwork, stubPeer, type Setup } from '../../../support/gossipsub.ts'
+import { GossipSubNetwork, type Setup } from '../../../support/gossipsub.ts'
 
 const publication = (id: string, bytes = 50_000): Publication => {
   return { type: 'publish', topic: 'news', id, payload: new Uint8Array(bytes) }
@@ -9,7 +9,7 @@ const publication = (id: string, bytes = 50_000): Publication => {
 
 /** Node 0 runs GossipSub, and has the passive peers 1 to 4 in its mesh. Every packet takes 10 ms. */
 function hub(options: GossipSubOptions = { idontwant: true }, links: Setup['links'] = {}): GossipSubNetwork {
-  const setup = { topology: star(5), others: stubPeer(), otherNodes: [1, 2, 3, 4], minLatency: 10, maxLatency: 10 }
+  const setup = { topology: star(5), otherNodes: [1, 2, 3, 4], minLatency: 10, maxLatency: 10 }
   return new GossipSubNetwork({ ...setup, links, options: { timing: 'rounds', ...options } }).runUntil(2100)
 }
 

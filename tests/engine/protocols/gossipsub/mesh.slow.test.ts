@@ -100,7 +100,6 @@ describe('a mesh', () => {
       topology: crowd(12, 4),
       options: { timing: 'rounds' },
       otherNodes: dialed,
-      others: stubPeer(),
     })
     // The outbound peers never send GRAFT, and they subscribe only after inbound peers have filled the mesh.
     network.runUntil(5500)
@@ -152,10 +151,7 @@ describe('a backoff', () => {
   })
 
   test('a GRAFT during the backoff is refused and restarts the backoff', () => {
-    const topology = topologyFromEdges(3, [
-      [0, 1],
-      [0, 2],
-    ])
+    const topology = star(3)
     const network = new GossipSubNetwork({ topology, otherNodes: [1], others: () => ({ onMessage: () => undefined }) })
     network.runUntil(1000)
     network.inject(1, 0, { type: 'subscribe', number: 1, born: 1, topics: ['news'] })
@@ -289,7 +285,7 @@ describe('selectPeersToKeep', () => {
     .record({ d: fc.integer({ min: 2, max: 8 }), dScore: fc.nat(8), dOut: fc.nat(4) })
     .map(({ d, dScore, dOut }) => ({ d, dScore: Math.min(dScore, d), dOut: Math.min(dOut, Math.floor(d / 2)) }))
 
-  test('keeps D peers, including D_out outbound peers if available', () => {
+  test('keeps D peers, with D_out outbound ones if available, and the D_score best ones if D_out is 0', () => {
     fc.assert(
       fc.property(fc.array(member, { minLength: 8, maxLength: 30 }), quotas, fc.nat(), (members, quota, seed) => {
         const chosen = choose(members, quota, seed)
@@ -297,18 +293,10 @@ describe('selectPeersToKeep', () => {
         const dialed = members.filter(({ outbound }) => outbound).length
         const kept = chosen.filter((index) => members[index]!.outbound).length
         expect(kept).toBeGreaterThanOrEqual(Math.min(quota.dOut, dialed))
-      }),
-      cases(300),
-    )
-  })
 
-  test('keeps the D_score highest-scoring peers when there is no outbound quota', () => {
-    fc.assert(
-      fc.property(fc.array(member, { minLength: 8, maxLength: 30 }), quotas, fc.nat(), (members, quota, seed) => {
-        const chosen = choose(members, { ...quota, dOut: 0 }, seed)
         const best = members.map(({ score }) => score).sort((a, b) => b - a)
-        const kept = chosen.map((index) => members[index]!.score).sort((a, b) => b - a)
-        expect(kept.slice(0, quota.dScore)).toEqual(best.slice(0, quota.dScore))
+        const scores = choose(members, { ...quota, dOut: 0 }, seed).map((index) => members[index]!.score)
+        expect(scores.sort((a, b) => b - a).slice(0, quota.dScore)).toEqual(best.slice(0, quota.dScore))
       }),
       cases(300),
     )

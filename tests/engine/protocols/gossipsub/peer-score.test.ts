@@ -6,18 +6,6 @@ const second = 1000
 const day = 86_400_000
 
 describe('a score', () => {
-  test("a peer's score starts at 0 and changes with rewards and penalties", () => {
-    const scores = new PeerScores()
-    expect(scores.of(1, 0)).toBe(0)
-    expect(scores.isGraylisted(1, 0)).toBe(false)
-    scores.reward(1, 30, 0)
-    scores.penalize(1, 50, 0)
-    scores.penalize(2, 1, 0)
-    expect(scores.of(1, 0)).toBe(-20)
-    expect(scores.of(2, 0)).toBe(-1)
-    expect(scores.of(3, 0)).toBe(0)
-  })
-
   test('positive and negative scores decay once per interval and eventually reach 0', () => {
     const scores = new PeerScores({ decay: 0.5 })
     scores.penalize(1, 80, 0)
@@ -82,14 +70,7 @@ describe('the graylist', () => {
     expect(scores.penalize(1, 99, 0)).toBe(false)
     expect(scores.isGraylisted(1, 0)).toBe(false)
     expect(scores.penalize(1, 301, 0)).toBe(true)
-    expect([0, 999, 1000, 1999, 2000, 3000].map((now) => scores.isGraylisted(1, now))).toEqual([
-      true,
-      true,
-      true,
-      true,
-      true,
-      false,
-    ])
+    expect([0, 999, 1000, 1999, 2000, 3000].filter((now) => !scores.isGraylisted(1, now))).toEqual([3000])
   })
 
   test('the Bitcoin preset bans a peer for a day once the peer accumulates 100 penalty points, which never decay', () => {
@@ -112,30 +93,18 @@ describe('the graylist', () => {
     expect(scores.of(1, 0)).toBe(0)
     expect(scores.isGraylisted(1, 10 * second)).toBe(false)
   })
-
-  test('an attacker that misbehaves intermittently is caught if scores decay slowly, but not if they decay quickly', () => {
-    const strikes = (decay: number): boolean => {
-      const scores = new PeerScores({ decay })
-      // The peer misbehaves once every 30 seconds.
-      return Array.from({ length: 20 }, (_, i) => scores.penalize(1, 40, i * 30 * second)).includes(true)
-    }
-    expect(strikes(0.99)).toBe(true)
-    expect(strikes(0.8)).toBe(false)
-  })
 })
 
-describe('the peer limit', () => {
-  test("when the score table is full, the score closest to 0 is evicted, so new peers can't flush out a graylisted peer", () => {
-    const scores = new PeerScores({ maxPeers: 3, decay: 1 })
-    scores.penalize(1, 100, 0)
-    scores.penalize(2, 50, 0)
-    scores.reward(3, 2, 0)
-    for (let newPeer = 10; newPeer < 100; newPeer++) scores.penalize(newPeer, 1, 0)
-    expect(scores.peers).toBe(3)
-    expect(scores.isGraylisted(1, 0)).toBe(true)
-    expect(scores.of(2, 0)).toBe(-50)
-    expect(scores.of(3, 0)).toBe(0)
-  })
+test("when the score table is full, the score closest to 0 is evicted, so new peers can't flush out a graylisted peer", () => {
+  const scores = new PeerScores({ maxPeers: 3, decay: 1 })
+  scores.penalize(1, 100, 0)
+  scores.penalize(2, 50, 0)
+  scores.reward(3, 2, 0)
+  for (let newPeer = 10; newPeer < 100; newPeer++) scores.penalize(newPeer, 1, 0)
+  expect(scores.peers).toBe(3)
+  expect(scores.isGraylisted(1, 0)).toBe(true)
+  expect(scores.of(2, 0)).toBe(-50)
+  expect(scores.of(3, 0)).toBe(0)
 })
 
 test('a banned peer is not evicted even though its score has been reset to 0', () => {

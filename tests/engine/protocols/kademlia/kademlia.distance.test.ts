@@ -12,35 +12,17 @@ import {
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../../support/fast-check.ts'
-
-/** Generates IDs of equal length. One-byte IDs make nearly identical IDs likely. */
-const ids = (count: number): fc.Arbitrary<Id[]> =>
-  fc
-    .constantFrom(1, 2, 20, 32)
-    .chain((bytes) =>
-      fc.array(fc.uint8Array({ minLength: bytes, maxLength: bytes }), { minLength: count, maxLength: count }),
-    )
-
-/** Converts an ID to a BigInt, for reference results. */
-const asNumber = (id: Id): bigint => BigInt(`0x${idToHex(id)}`)
-
-function forAllIds(count: number, property: (...sampled: Id[]) => void): void {
-  fc.assert(
-    fc.property(ids(count), (sampled) => void property(...sampled)),
-    cases(500),
-  )
-}
+import { asNumber, forAllIds, ids } from '../../../support/ids.ts'
 
 describe('xorDistance', () => {
   test('equals the XOR of the IDs as integers', () => {
     forAllIds(2, (a, b) => expect(asNumber(xorDistance(a!, b!))).toBe(asNumber(a!) ^ asNumber(b!)))
   })
 
-  test("doesn't modify its arguments", () => {
+  test('the XOR distance is 0 only for identical IDs', () => {
     forAllIds(2, (a, b) => {
-      const copies = [a!.slice(), b!.slice()]
-      xorDistance(a!, b!)
-      expect([a, b]).toEqual(copies)
+      expect(asNumber(xorDistance(a!, a!))).toBe(0n)
+      expect(asNumber(xorDistance(a!, b!)) === 0n).toBe(sameId(a!, b!))
     })
   })
 })
@@ -51,10 +33,6 @@ describe('compareDistance', () => {
       const difference = (asNumber(a!) ^ asNumber(target!)) - (asNumber(b!) ^ asNumber(target!))
       expect(Math.sign(compareDistance(target!, a!, b!))).toBe(difference > 0n ? 1 : difference < 0n ? -1 : 0)
     })
-  })
-
-  test('returns 0 only for identical IDs', () => {
-    forAllIds(3, (target, a, b) => expect(compareDistance(target!, a!, b!) === 0).toBe(sameId(a!, b!)))
   })
 })
 

@@ -8,21 +8,10 @@ const id = idOf('somebody')
 const find = { type: 'find-node', requestId: 1, sender: id, target: id }
 const store = { type: 'add-provider', requestId: 1, sender: id, target: id, token: new Uint8Array(8) }
 
+// index.message-guards.test.ts checks every field.
 const malformed: [what: string, message: unknown][] = [
-  ['a missing request ID', { type: 'ping', sender: id }],
-  ['an empty type', { requestId: 1, sender: id, type: '' }],
   ['an unknown type', { ...find, type: 'find-everything' }],
-  ['a missing sender', { type: 'ping', requestId: 1 }],
   ['a 20-byte sender ID', { ...find, sender: idOf('x', 20) }],
-  ['a string sender', { ...find, sender: 'me' }],
-  ['a plain array as the sender', { ...find, sender: Array.from(id) }],
-  ['a missing target', { type: 'find-node', requestId: 1, sender: id }],
-  ['a 33-byte target', { ...find, target: new Uint8Array(33) }],
-  ['a null target', { ...find, type: 'get-value', target: null }],
-  ['a numeric provider target', { ...store, target: 7 }],
-  ['a null token', { ...store, token: null }],
-  ['a string token', { ...store, token: 'let me in' }],
-  ['a string value', { ...store, type: 'put-value', value: 'text' }],
   ['an oversized value', { ...store, type: 'put-value', value: new Uint8Array(1001) }],
 ]
 
@@ -81,20 +70,10 @@ function expectHonestClosest(network: KademliaNetwork, found: readonly number[],
 }
 
 describe('when a third of the nodes send invalid responses', () => {
-  const one: Contact = { id, address: 1 as Address }
   const unusable: [what: string, lie: (answer: Answer) => object][] = [
     ['a null contact list', (answer) => ({ ...answer, contacts: null })],
-    ['malformed contacts', (answer) => ({ ...answer, contacts: [null, 5, 'x', {}] })],
-    ['contacts without an address', (answer) => ({ ...answer, contacts: [{ id }] })],
-    ['a fractional address', (answer) => ({ ...answer, contacts: [{ id, address: 0.5 }] })],
-    ['a negative address', (answer) => ({ ...answer, contacts: [{ id, address: -1 }] })],
-    ['an out-of-range address', (answer) => ({ ...answer, contacts: [{ id, address: maxAddress + 1 }] })],
     ['contacts with short IDs', (answer) => ({ ...answer, contacts: [{ id: idOf('x', 20), address: 1 }] })],
-    ['too many contacts', (answer) => ({ ...answer, contacts: Array(101).fill(one) })],
-    ['an invalid token', (answer) => ({ ...answer, token: 0 })],
-    ['malformed providers', (answer) => ({ ...answer, providers: [{ id: 'x', address: 1 }] })],
     ['the wrong reply type', (answer) => ({ ...answer, type: 'stored' })],
-    ['a 20-byte sender ID', (answer) => ({ ...answer, sender: idOf('x', 20) })],
   ]
 
   test.each(unusable)('finds the closest honest nodes despite responses with %s', (_, corrupt) => {

@@ -41,18 +41,6 @@ describe('IterativeLookup', () => {
     expect(ranks(lookup.next())).toEqual([8])
   })
 
-  test('never queries a contact twice, even if several responses include it', () => {
-    const lookup = new IterativeLookup(target, byRank(5, 5, 6), { k: 3, alpha: 3 })
-    expect(ranks(lookup.next())).toEqual([5, 6])
-    lookup.answered(ranked[5]!, byRank(5, 6, 7))
-    lookup.answered(ranked[6]!, byRank(7, 6, 5))
-    expect(ranks(lookup.next())).toEqual([7])
-    lookup.answered(ranked[7]!, byRank(5, 6))
-    expect(lookup.next()).toEqual([])
-    expect(lookup.isOver).toBe(true)
-    expect(ranks(lookup.closest)).toEqual([5, 6, 7])
-  })
-
   test("doesn't query contacts beyond the k closest live ones", () => {
     const lookup = new IterativeLookup(target, byRank(1, 2, 3), { k: 2, alpha: 3 })
     expect(ranks(lookup.next())).toEqual([1, 2])

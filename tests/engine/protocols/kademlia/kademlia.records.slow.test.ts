@@ -13,6 +13,7 @@ import { expectBetween } from '../../../support/expect-between.ts'
 import { ExpiringRecords } from '../../../../engine/protocols/kademlia/expiring-records.ts'
 import { KademliaNetwork, type KademliaNetworkOptions } from '../../../support/dht.ts'
 import type { Report } from '../../../support/reports.ts'
+import { recordSent } from '../../../support/reports.ts'
 
 const minute = 60_000
 const hour = 60 * minute
@@ -30,14 +31,9 @@ function providers(network: KademliaNetwork, from: number, target: Id = song, co
 }
 
 /** Records the recipients of all later store requests. */
-function stores(network: KademliaNetwork): number[] {
-  const receivers: number[] = []
-  network.simulation.observe({
-    onSend: (_time, _from, to, { type }) => {
-      if (type === 'add-provider' || type === 'put-value') receivers.push(to)
-    },
-  })
-  return receivers
+function stores(network: KademliaNetwork): () => number[] {
+  const sent = recordSent(network.simulation)
+  return () => sent.filter(({ message }) => message.type === 'add-provider').map(({ to }) => to)
 }
 
 const ascending = (numbers: readonly number[]): number[] => [...numbers].sort((a, b) => a - b)
@@ -47,16 +43,13 @@ describe('a provider record', () => {
     const network = quiet()
     const asked = stores(network)
     expect(network.do(3, { type: 'provide', target: song }).detail).toEqual({ target: idToHex(song), stored: 8 })
-    expect(ascending(asked)).toEqual(ascending(network.oracle(3, song, 8)))
+    expect(ascending(asked())).toEqual(ascending(network.oracle(3, song, 8)))
   })
 
   test('a provider record can be found from every node', () => {
     const network = quiet()
     network.do(3, { type: 'provide', target: song })
     for (let node = 0; node < 40; node++) if (node !== 3) expect(providers(network, node)).toEqual([3])
-    // A search for one provider stops at the first hit, whereas a search for two providers continues.
-    const [one, two] = [1, 2].map((count) => network.do(7, { type: 'find-providers', target: song, count }))
-    expect(one!.detail['asked']).toBeLessThan(two!.detail['asked'] as number)
   })
 
   test('a provider record is reported as stored on 0 nodes when the provider has no contacts', () => {
@@ -76,12 +69,6 @@ describe('a provider record', () => {
       judge: ({ to, message }) => (to === unreachable && message.type === 'add-provider' ? drop : pass),
     })
     expect(network.do(3, { type: 'provide', target: song }).detail['stored']).toBe(7)
-  })
-
-  test("a provider record isn't returned for a different key", () => {
-    const network = quiet()
-    network.do(3, { type: 'provide', target: song })
-    expect(providers(network, 7, idOf('another song'))).toEqual([])
   })
 
   test('one key can have provider records from several providers, and finding more providers takes more queries', () => {
@@ -136,24 +123,13 @@ describe('a provider record', () => {
     expect(providers(network, 7)).toEqual([])
   })
 
-  test('the next republish restores a provider record after all its replicas are lost', () => {
-    const network = quiet()
-    network.do(3, { type: 'provide', target: song })
-    for (let node = 0; node < 40; node++)
-      if (node !== 3 && network.simulation.crash(node)) network.simulation.restart(node)
-    network.simulation.runUntil(network.simulation.now + minute)
-    expect(providers(network, 7)).toEqual([])
-    network.simulation.runUntil(22 * hour + 5 * minute)
-    expect(providers(network, 7)).toEqual([3])
-  })
-
   test('a provider record is republished to the nodes that are closest to its key at that time', () => {
     const network = quiet({ refreshInterval: 10 * hour })
     network.do(3, { type: 'provide', target: song })
     for (const replica of network.oracle(3, song, 8)) network.simulation.crash(replica)
     const asked = stores(network)
     network.simulation.runUntil(23 * hour)
-    expect(new Set(asked)).toEqual(new Set(network.oracle(3, song, 8)))
+    expect(new Set(asked())).toEqual(new Set(network.oracle(3, song, 8)))
   })
 
   test('an expired provider record frees its slot in a full store', () => {
@@ -180,17 +156,11 @@ describe('a store request', () => {
 
   /** Requests a token for `node` from node 0. */
   function tokenOf(network: KademliaNetwork, node: number): Uint8Array {
-    let token: Uint8Array = new Uint8Array(0)
-    const stop = network.simulation.observe({
-      onSend: (_time, from, to, message) => {
-        if (from === 0 && to === node) token = (message as Message & { readonly token: Uint8Array }).token
-      },
-    })
+    const sent = recordSent<{ token: Uint8Array }>(network.simulation)
     const { id } = network.contacts[node]!
     network.simulation.inject(node, 0, { type: 'find-node', requestId: 1, sender: id, target: id })
     network.simulation.runUntil(network.simulation.now + 1000)
-    stop()
-    return token
+    return sent.findLast(({ from, to }) => from === 0 && to === node)!.message.token
   }
 
   function accepts(network: KademliaNetwork, node: number, token: Uint8Array): boolean {

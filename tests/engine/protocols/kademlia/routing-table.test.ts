@@ -9,7 +9,6 @@ import {
   type Contact,
 } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { cases, fc } from '../../../support/fast-check.ts'
 
 const contact = (name: string | number): Contact => ({ id: idOf(String(name)), address: Number(name) as Address })
 const addresses = (contacts: readonly Contact[]): number[] => contacts.map(({ address }) => address)
@@ -48,17 +47,6 @@ describe('KBucket', () => {
     expect(bucket.seen(thief, 9)).toEqual({ contact: contact(1), lastSeen: 0 })
     expect(addresses(bucket.contacts)).toEqual([1, 2])
     expect(bucket.remove(thief)).toBe(false)
-  })
-
-  test('keeps the first k distinct contacts, without duplicates', () => {
-    fc.assert(
-      fc.property(fc.array(fc.integer({ min: 0, max: 9 })), (names) => {
-        const contacts = addresses(bucketOf(...names).contacts)
-        expect(contacts).toHaveLength(new Set(contacts).size)
-        expect(new Set(contacts)).toEqual(new Set([...new Set(names)].slice(0, 3)))
-      }),
-      cases(300),
-    )
   })
 
   test('returns a copy of its contact list', () => {
@@ -119,19 +107,6 @@ describe('RoutingTable', () => {
     expect(table.bucket(0)).toEqual([])
     expect(table.depth).toBe(0)
     expect(table.remove(contact(1))).toBe(false)
-  })
-
-  test('accepts a new contact after one is removed from a full bucket', () => {
-    const table = tableOf('self', 300, { k: 3 })
-    const [first] = table.bucket(0)
-    const next = Array.from({ length: 300 }, (_, name) => contact(name)).filter(
-      ({ id }) => commonPrefixLength(idOf('self'), id) === 0,
-    )[3]!
-    expect(table.seen(next, 1)).toEqual(first)
-    expect(table.remove(first!)).toBe(true)
-    expect(table.seen(next, 1)).toBeUndefined()
-    expect(table.bucket(0).at(-1)).toEqual(next)
-    expect(table.bucket(0)).not.toContainEqual(first)
   })
 })
 

@@ -267,16 +267,10 @@ describe('a relay circuit', () => {
 })
 
 describe('relay input validation', () => {
+  // index.message-guards.test.ts checks every field.
   test.each([
     { type: 'relay-reserve', peer: 'bob' },
-    { type: 'relay-reserve', peer: '', requestId: 1 },
-    { type: 'relay-reserve', peer: 'x'.repeat(65), requestId: 1 },
-    { type: 'relay-reserve', peer: 'bob', voucher: 'x', requestId: 1 },
-    { type: 'relay-alive', peer: 'bob', requestId: 1 },
-    { type: 'relay-connect', peer: 'bob', requestId: 1 },
-    { type: 'relay-connect', peer: 'bob', to: 7, requestId: 1 },
     { type: 'circuit-data', circuit: 1, message: 'x' },
-    { type: 'circuit-data', circuit: -1, message: { type: 'x' } },
     { type: 'circuit-close' },
     { type: 'hello' },
   ])('reports and drops the malformed message %j', (message) => {

@@ -167,15 +167,13 @@ describe('STUN message validation', () => {
     return reportsOf(node, 'malformed', 'stray-reply').map(({ event }) => event)
   }
 
-  test.each([
-    { type: 'binding-request' },
-    { type: 'binding-request', transaction: -1 },
-    { type: 'binding-request', transaction: 1, answerFrom: 'moon' },
-    { type: 'binding-handover', transaction: 1 },
-    { type: 'hello' },
-  ])('the server reports %j as malformed', (message) => {
-    expect(reported(0, message)).toEqual(['malformed'])
-  })
+  // index.message-guards.test.ts checks every field.
+  test.each([{ type: 'binding-request' }, { type: 'binding-handover', transaction: 1 }, { type: 'hello' }])(
+    'the server reports %j as malformed',
+    (message) => {
+      expect(reported(0, message)).toEqual(['malformed'])
+    },
+  )
 
   test("a STUN server rejects a forwarded request that isn't from its partner server, since the response could be aimed at a victim", () => {
     expect(reported(0, { type: 'binding-handover', transaction: 1, mapped: 0 } as Message)).toEqual(['malformed'])
@@ -183,8 +181,6 @@ describe('STUN message validation', () => {
 
   test.each([
     { type: 'binding-response', transaction: 1 },
-    { type: 'binding-response', transaction: 1, mapped: 'x' },
-    { type: 'binding-response', transaction: 1, mapped: 1, other: null },
     { type: 'binding-response', transaction: 1, mapped: 1, other: { main: 1 } },
   ])('the client reports %j as malformed', (message) => {
     expect(reported(client, message as Message)).toEqual(['malformed'])

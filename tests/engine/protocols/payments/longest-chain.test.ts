@@ -1,36 +1,23 @@
 /** Tests transaction inclusion, validation, and crash recovery on a longest chain, without partitions. */
 import {
-  randomRegular,
   deriveStream,
-  Simulation,
+  randomRegular,
   star,
   topologyFromEdges,
   uniformLatency,
-  type Data,
+  type Host,
   type Message,
 } from '@peerlab/engine'
 import { LongestChain, paymentBlockId, type Payment, type PaymentBlock } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { recordReports } from '../../../support/reports.ts'
-
-type Detail = { readonly [name: string]: Data }
+import { startNetwork } from '../../../support/network.ts'
 
 function network(
   seed: number,
   { size = 12, share = 1 / 12, interval = 1000, topology = randomRegular(size, 4, deriveStream(seed, 't')) } = {},
 ) {
-  const nodes: LongestChain[] = []
-  const simulation = new Simulation({
-    seed,
-    topology,
-    latency: uniformLatency(1, 30),
-    protocol: (host, node) => {
-      nodes[node] = new LongestChain(host, { share, interval })
-      return nodes[node]
-    },
-  })
-  const reports = recordReports<Detail>(simulation)
-  simulation.runUntil(0)
+  const create = (host: Host) => new LongestChain(host, { share, interval })
+  const { simulation, nodes, reports } = startNetwork(create, { seed, topology, latency: uniformLatency(1, 30) })
   const pay = (node: number, payment: Payment): void => void simulation.command(node, { type: 'pay', payment })
   return { simulation, nodes, reports, pay }
 }

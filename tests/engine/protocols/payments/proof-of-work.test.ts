@@ -1,14 +1,13 @@
 /** Tests the nonce search and block hashing. */
-import { hasWork, minedHash, searchNonce, type HashedBlock } from '@peerlab/engine/protocols'
+import { hasWork, minedHash, searchNonce } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { fc } from '../../../support/fast-check.ts'
 
 const zeros = 2
 const blocks = fc.record({ previous: fc.string(), text: fc.string({ unit: 'grapheme' }), nonce: fc.nat(1000) })
-const firstValidNonce = (block: HashedBlock): number => searchNonce(block, zeros, 100_000)!
 
 describe('searchNonce()', () => {
-  test('finds the same nonce regardless of how the search is split into batches', () => {
+  test('finds the first nonce that hasWork() accepts, however the search is split into batches', () => {
     fc.assert(
       fc.property(blocks, fc.integer({ min: 1, max: 300 }), (block, attempts) => {
         let { nonce } = block
@@ -17,21 +16,11 @@ describe('searchNonce()', () => {
           next = searchNonce({ ...block, nonce }, zeros, attempts)
           nonce += attempts
         }
-        expect(next).toBe(firstValidNonce(block))
+        const isValid = (each: number): boolean => hasWork(minedHash({ ...block, nonce: each }), zeros)
+        expect(isValid(next)).toBe(true)
+        for (let each = block.nonce; each < next; each++) expect(isValid(each)).toBe(false)
       }),
       { numRuns: 20 },
-    )
-  })
-
-  test('returns the first nonce that hasWork() accepts', () => {
-    fc.assert(
-      fc.property(blocks, (block) => {
-        const nonce = firstValidNonce(block)
-        const isValid = (each: number): boolean => hasWork(minedHash({ ...block, nonce: each }), zeros)
-        expect(isValid(nonce)).toBe(true)
-        for (let each = block.nonce; each < nonce; each++) expect(isValid(each)).toBe(false)
-      }),
-      { numRuns: 10 },
     )
   })
 

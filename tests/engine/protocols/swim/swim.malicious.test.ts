@@ -1,31 +1,17 @@
-import { complete, constantLatency, Simulation, type Address, type Message } from '@peerlab/engine'
+import { complete, constantLatency, type Address, type Host, type Message } from '@peerlab/engine'
 import { Swim, type MemberUpdate, type SwimMessage } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { SwimMembers } from '../../../../engine/protocols/swim/members.ts'
+import { isSwimMessage } from '../../../../engine/protocols/swim/messages.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { startNetwork } from '../../../support/network.ts'
 import { plainData } from '../../../support/plain-data.ts'
-import { recordReports, type Report } from '../../../support/reports.ts'
 
 const period = 1000
 
-interface Group {
-  readonly simulation: Simulation
-  readonly nodes: readonly Swim[]
-  readonly reports: readonly Report[]
-}
-
-function group(size: number, maxMembers = 1000): Group {
-  const nodes: Swim[] = []
-  const simulation = new Simulation({
-    seed: 1,
-    topology: complete(size),
-    latency: constantLatency(20),
-    strict: true,
-    protocol: (host, node) => (nodes[node] = new Swim(host, { period, timing: 'periodic', maxMembers })),
-  })
-  const reports = recordReports(simulation)
-  simulation.runUntil(0)
-  return { simulation, nodes, reports }
+function group(size: number, maxMembers = 1000) {
+  const create = (host: Host) => new Swim(host, { period, timing: 'periodic', maxMembers })
+  return startNetwork(create, { topology: complete(size), latency: constantLatency(20), strict: true })
 }
 
 const update = (member: number, status: MemberUpdate['status'], incarnation: number): MemberUpdate => ({
@@ -176,21 +162,10 @@ describe('SWIM with a malicious member', () => {
       },
       { requiredKeys: ['type'] },
     )
-    const isCount = (value: unknown): boolean => Number.isInteger(value) && (value as number) >= 0
-    const isWellFormed = (each: Record<string, unknown>): boolean =>
-      each['type'] !== 'nonsense' &&
-      isCount(each['number']) &&
-      Array.isArray(each['updates']) &&
-      each['updates'].every(
-        (one) =>
-          isCount(one?.member) && ['alive', 'suspect', 'failed'].includes(one.status) && isCount(one.incarnation),
-      ) &&
-      (each['join'] === undefined || typeof each['join'] === 'boolean') &&
-      (each['type'] !== 'ping-req' || isCount(each['target']))
     fc.assert(
       fc.property(fc.array(message, { minLength: 1, maxLength: 6 }), (messages) => {
         const { simulation, nodes, reports } = group(4)
-        const garbage = messages.filter((each) => !isWellFormed(each))
+        const garbage = messages.filter((each) => !isSwimMessage(each, 1000))
         const before = nodes[1]!.members
         for (const each of garbage) simulation.inject(0, 1, each as Message)
         simulation.runUntil(20)

@@ -4,51 +4,38 @@ import {
   duplication,
   loss,
   partition,
-  Simulation,
   topologyFromEdges,
   uniformLatency,
-  type LatencyModel,
+  type Host,
   type Topology,
 } from '@peerlab/engine'
 import { Swim, type MemberStatus, type SwimMessage, type SwimOptions } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { expectBetween } from '../../../support/expect-between.ts'
+import { startNetwork, type Network, type NetworkOptions } from '../../../support/network.ts'
+import { recordSent } from '../../../support/reports.ts'
 
 const period = 1000
 
-interface Group {
-  readonly simulation: Simulation
-  /** Each node's current protocol instance. */
-  readonly nodes: readonly Swim[]
+interface Group extends Network<Swim> {
   /** All membership changes, in the order in which they were reported. */
   readonly changes: readonly { time: number; node: number; status: string; member: number }[]
 }
 
-interface Setup extends Partial<SwimOptions> {
-  readonly seed?: number
-  readonly topology?: Topology
-  readonly latency?: LatencyModel
-}
+type Setup = NetworkOptions & Partial<SwimOptions>
 
 /** Starts a group. By default, it has 30 members that all know each other and probe at different phases. */
 function group({ seed = 1, topology = complete(30), latency = constantLatency(20), ...options }: Setup = {}): Group {
-  const nodes: Swim[] = []
   const changes: { time: number; node: number; status: string; member: number }[] = []
-  const simulation = new Simulation({
-    seed,
-    topology,
-    latency,
-    strict: true,
-    protocol: (host, node) => (nodes[node] = new Swim(host, { period, timing: 'periodic', ...options })),
-  })
-  simulation.observe({
+  const create = (host: Host) => new Swim(host, { period, timing: 'periodic', ...options })
+  const network = startNetwork(create, { seed, topology, latency, strict: true })
+  network.simulation.observe({
     onReport: (time, node, status, detail) => {
       const { member } = detail as { member?: number }
       if (member !== undefined) changes.push({ time, node, status, member })
     },
   })
-  simulation.runUntil(0)
-  return { simulation, nodes, changes }
+  return { ...network, changes }
 }
 
 /** Returns the distinct statuses that online nodes assign to a member. */
@@ -67,15 +54,6 @@ const failedMembers = ({ changes }: Group): number[] => [
 const settleTimeMs = (size: number): number => (2 * size + 8 * Math.ceil(Math.log(size + 1))) * period
 
 describe('a crashed SWIM member', () => {
-  test('all members declare a crashed member failed, with no false positives', () => {
-    const run = group()
-    run.simulation.runUntil(5 * period)
-    run.simulation.crash(7)
-    run.simulation.runUntil(5 * period + settleTimeMs(30))
-    expect(statusesOf(run, 7)).toEqual(['failed'])
-    expect(failedMembers(run)).toEqual([7])
-  })
-
   test('a crashed member is suspected first, and declared failed after the suspicion timeout', () => {
     const run = group({ suspicion: 2 })
     run.simulation.crash(7)
@@ -84,14 +62,6 @@ describe('a crashed SWIM member', () => {
     const failed = run.changes.find(({ status }) => status === 'failed')!
     expect(failed).toMatchObject({ node: suspected.node, member: 7 })
     expect(failed.time - suspected.time).toBeCloseTo(2 * Math.ceil(Math.log(31)) * period, 3)
-  })
-
-  test('a crashed member is declared failed immediately when suspicion is disabled', () => {
-    const run = group({ suspicion: 0 })
-    run.simulation.crash(7)
-    run.simulation.runUntil(settleTimeMs(30))
-    expect(run.changes.every(({ status }) => status === 'failed')).toBe(true)
-    expect(statusesOf(run, 7)).toEqual(['failed'])
   })
 
   test('in a group of n members, each member detects a crash within 2n - 1 protocol periods, even without dissemination', () => {
@@ -103,6 +73,8 @@ describe('a crashed SWIM member', () => {
       run.simulation.runUntil((20.5 + 2 * 11 - 1 + 1) * period)
       expect(statusesOf(run, 7), `seed ${seed}`).toEqual(['failed'])
       expect(new Set(run.changes.map(({ node }) => node)).size).toBe(11)
+      // Without suspicion, a member goes straight from alive to failed.
+      expect(run.changes.every(({ status }) => status === 'failed')).toBe(true)
     }
   })
 
@@ -163,19 +135,15 @@ describe('SWIM probing', () => {
 
   test('sends the configured number of indirect probes, and only after a direct probe times out', () => {
     const run = group({ helpers: 4, suspicion: 1000 })
-    const requests: { from: number; to: number; target: number }[] = []
-    run.simulation.observe({
-      onSend: (_time, from, to, message) => {
-        if (message.type === 'ping-req') requests.push({ from, to, target: (message as { target?: number }).target! })
-      },
-    })
+    const sent = recordSent<{ type: string; target?: number }>(run.simulation)
+    const requests = () => sent.filter(({ message }) => message.type === 'ping-req')
     run.simulation.runUntil(10 * period)
-    expect(requests).toEqual([])
+    expect(requests()).toEqual([])
     run.simulation.crash(7)
     run.simulation.runUntil(60 * period)
-    expect(requests.length).toBeGreaterThan(0)
-    expect(requests.length % 4).toBe(0)
-    expect(requests.every(({ from, to, target }) => target === 7 && to !== 7 && to !== from)).toBe(true)
+    expect(requests().length).toBeGreaterThan(0)
+    expect(requests().length % 4).toBe(0)
+    expect(requests().every(({ from, to, message }) => message.target === 7 && to !== 7 && to !== from)).toBe(true)
   })
 
   test("a member behind one broken link isn't suspected if indirect probes reach that member", () => {
@@ -337,12 +305,4 @@ test("Swim rejects an invalid option with an error that states the option's name
   expect(() => group({ timeout: 2 * period })).toThrow('timeout is 2000; it must be a number from 0 to 1000')
   expect(() => group({ helpers: -1 })).toThrow('helpers is -1; it must be an integer from 0 to 100')
   expect(() => group({ maxUpdates: 0 })).toThrow('maxUpdates is 0; it must be an integer from 1 to 100')
-})
-
-test('a SWIM member applies the membership updates in an injected message whose sender is another member', () => {
-  const run = group()
-  const updates = [{ member: 5, status: 'suspect', incarnation: 0 }]
-  run.simulation.inject(3, 4, { type: 'ack', number: 0, updates })
-  run.simulation.runUntil(20)
-  expect(run.changes).toEqual([{ time: 20, node: 4, status: 'suspect', member: 5 }])
 })

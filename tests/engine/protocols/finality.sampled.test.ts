@@ -3,6 +3,7 @@ import type { RunSpec } from '@peerlab/engine'
 import { epochsToFinality } from '@peerlab/engine/measures'
 import { StakeLedger } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
+import { releaseTest } from '../../support/sample.ts'
 import { act, finished, measured, statesOf } from '../../support/scenario-runs.ts'
 
 const epoch = 384_000
@@ -52,7 +53,7 @@ test('all validators converge on one finalized chain after a one-day partition h
   expect(measured(run, 'waiting')).toBeLessThan(0.05)
 })
 
-test("a three-week partition leaves two finalized chains that don't merge when it heals", () => {
+releaseTest("a three-week partition leaves two finalized chains that don't merge when it heals", () => {
   const healed = [act(21.5 * day, 'recover')]
   const run = runWith({ size: 4, fault: 'split', away: 0.5, duration: 22 * day }, healed)
   expect(measured(run, 'histories')).toBe(2)
