@@ -1,10 +1,8 @@
 import {
   complete,
   Connections,
-  constantLatency,
   duplication,
   loss,
-  Simulation,
   type Address,
   type AttackerHost,
   type Command,
@@ -16,6 +14,7 @@ import {
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
+import { startNetwork } from '../../support/network.ts'
 
 interface TestCommand extends Command {
   readonly type: 'dial' | 'close' | 'say' | 'raw'
@@ -61,16 +60,9 @@ class TestNode implements Protocol<Message, TestCommand> {
 }
 
 function network({ size = 4, options = {}, rules = [], seed = 1 }: Partial<Setup> = {}) {
-  const nodes: TestNode[] = []
-  const simulation = new Simulation({
-    seed,
-    topology: complete(size),
-    protocol: (host, node) => (nodes[node] = new TestNode(host, options)),
-    latency: constantLatency(10),
-    attackers: new Set([0]),
-  })
+  const setup = { seed, topology: complete(size), attackers: new Set([0]) }
+  const { simulation, nodes } = startNetwork((host) => new TestNode(host, options), setup)
   for (const rule of rules) simulation.addRule(rule)
-  simulation.runUntil(0)
   const command = (node: number, type: TestCommand['type'], peer: number, more: object = {}): boolean =>
     simulation.command(node, { type, peer, ...more } as TestCommand)
   return { simulation, nodes, command }

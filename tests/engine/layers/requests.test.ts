@@ -17,6 +17,7 @@ import {
 } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { journal, node, startedSimulation } from '../../support/nodes.ts'
+import { recordSent } from '../../support/reports.ts'
 
 interface Sum extends Message {
   readonly type: 'sum'
@@ -78,15 +79,6 @@ function outcomes(simulation: Simulation): unknown[] {
   return list
 }
 
-/** Records the requests as they appear on the wire. */
-function requestsSent(simulation: Simulation): (Sum & RequestMessage)[] {
-  const list: (Sum & RequestMessage)[] = []
-  simulation.observe({
-    onSend: (_time, _from, _to, message) => message.type === 'sum' && list.push(message as Sum & RequestMessage),
-  })
-  return list
-}
-
 /** Drops the first `count` packets of the given type. */
 function loseFirst(count: number, type: string): Rule {
   let left = count
@@ -108,15 +100,14 @@ describe('Requests.ask', () => {
     expect(simulation.lastEventTime).toBe(20)
   })
 
-  test('retries after each timeout and fails after the last attempt', () => {
+  test('resends the same request after each timeout, and fails after the last attempt', () => {
     const simulation = calculators()
     simulation.crash(1)
     const seen = outcomes(simulation)
-    const times: number[] = []
-    simulation.observe({ onSend: (time) => void times.push(time) })
+    const sent = recordSent<RequestMessage>(simulation)
     ask(simulation, 1, 2, 3)
     simulation.run()
-    expect(times).toEqual([0, 100, 200])
+    expect(sent).toEqual([0, 100, 200].map((time) => ({ ...sent[0], time })))
     expect(seen).toEqual([[300, 0, 'done', { of: [2, 3], value: null, waiting: 0 }]])
   })
 
@@ -127,16 +118,6 @@ describe('Requests.ask', () => {
     ask(simulation, 1, 2, 3)
     simulation.run()
     expect(seen).toEqual([[220, 0, 'done', { of: [2, 3], value: 5, waiting: 0 }]])
-  })
-
-  test('uses the same request ID for every attempt', () => {
-    const simulation = calculators()
-    simulation.crash(1)
-    const sent = requestsSent(simulation)
-    ask(simulation, 1, 2, 3)
-    simulation.run()
-    expect(sent).toHaveLength(3)
-    expect(new Set(sent.map(({ requestId }) => requestId)).size).toBe(1)
   })
 
   test('a request completes only once when packets are duplicated, and the extra replies are reported', () => {
@@ -187,50 +168,30 @@ describe('Requests.ask', () => {
   })
 })
 
-describe('reply validation', () => {
-  test('ignores a reply from the wrong peer, even with the correct ID', () => {
-    const simulation = calculators()
-    const sent = requestsSent(simulation)
-    const seen = outcomes(simulation)
-    ask(simulation, 1, 2, 3)
-    forge(simulation, 2, sent[0]!.requestId, 666)
-    simulation.run()
-    expect(seen).toEqual([
-      [10, 0, 'stray-reply', { from: 2 }],
-      [20, 0, 'done', { of: [2, 3], value: 5, waiting: 0 }],
-    ])
-  })
-
-  test('ignores a spoofed reply from the right address with the wrong ID', () => {
-    const simulation = calculators()
-    const sent = requestsSent(simulation)
-    const seen = outcomes(simulation)
-    ask(simulation, 1, 2, 3)
-    for (const wrong of [sent[0]!.requestId + 1, 0, -1, 'x' as unknown as number]) forge(simulation, 1, wrong, 666)
-    simulation.run()
-    const stray = [10, 0, 'stray-reply', { from: 1 }]
-    expect(seen).toEqual([stray, stray, stray, stray, [20, 0, 'done', { of: [2, 3], value: 5, waiting: 0 }]])
-  })
-
-  test('reports and drops a malformed reply, and keeps waiting for a valid one', () => {
-    const simulation = calculators()
-    const sent = requestsSent(simulation)
-    const seen = outcomes(simulation)
-    ask(simulation, 1, 2, 3)
-    forge(simulation, 1, sent[0]!.requestId, 'five')
-    simulation.run()
-    expect(seen).toEqual([
-      [10, 0, 'malformed', { type: 'result' }],
-      [20, 0, 'done', { of: [2, 3], value: 5, waiting: 0 }],
-    ])
-  })
+test('a request keeps waiting for its reply after one from the wrong peer, with the wrong ID, or that is malformed', () => {
+  const simulation = calculators()
+  const sent = recordSent<RequestMessage>(simulation)
+  const seen = outcomes(simulation)
+  ask(simulation, 1, 2, 3)
+  const { requestId } = sent[0]!.message
+  const wrongIds = [requestId + 1, 0, -1, 'x' as unknown as number]
+  forge(simulation, 2, requestId, 666)
+  for (const wrongId of wrongIds) forge(simulation, 1, wrongId, 666)
+  forge(simulation, 1, requestId, 'five')
+  simulation.run()
+  expect(seen).toEqual([
+    [10, 0, 'stray-reply', { from: 2 }],
+    ...wrongIds.map(() => [10, 0, 'stray-reply', { from: 1 }]),
+    [10, 0, 'malformed', { type: 'result' }],
+    [20, 0, 'done', { of: [2, 3], value: 5, waiting: 0 }],
+  ])
 })
 
 test('request IDs are distinct integers spread over the full 53-bit range', () => {
   const simulation = calculators()
-  const sent = requestsSent(simulation)
+  const sent = recordSent<RequestMessage>(simulation)
   for (let i = 0; i < 400; i++) ask(simulation, 1, i)
-  const ids = sent.map(({ requestId }) => requestId)
+  const ids = sent.map(({ message }) => message.requestId)
   expect(new Set(ids).size).toBe(400)
   expect(ids.every((id) => Number.isSafeInteger(id) && id >= 0)).toBe(true)
   const sixteenths = new Set(ids.map((id) => Math.floor(id / 2 ** 49)))

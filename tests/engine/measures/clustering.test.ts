@@ -41,6 +41,9 @@ function bruteForce(topology: Topology): { local: number[]; global: number; tria
 }
 
 describe('clustering', () => {
+  const random = deriveStream(6, 'clustering')
+  const largerGraphs = [randomOut(80, 5, random), scaleFree(80, 6, random), randomGraph(60, 40, random)]
+
   test('matches brute force on random graphs, regardless of link direction', () => {
     fc.assert(
       fc.property(someGraph, (topology) => {
@@ -51,21 +54,8 @@ describe('clustering', () => {
         expect(found.global).toBeCloseTo(expected.global, 12)
         expect(found.triangles).toBe(expected.triangles)
       }),
-      cases(500),
+      { ...cases(500), examples: largerGraphs.map((graph) => [graph]) },
     )
-  })
-
-  test.each([
-    ['with uniform out-degree', randomOut(80, 5, deriveStream(6, 'clustering'))],
-    ['with hubs', scaleFree(80, 6, deriveStream(6, 'clustering'))],
-    ['with high density', randomGraph(60, 40, deriveStream(6, 'clustering'))],
-  ])('matches brute force on a larger graph %s', (_name, topology) => {
-    const expected = bruteForce(topology)
-    const found = clustering(topology)
-    expect([...found.local]).toEqual(expected.local)
-    expect(found.triangles).toEqual(expected.triangles)
-    expect(found.global).toEqual(expected.global)
-    expect(found.triangles).toBeGreaterThan(10)
   })
 
   test('the clustering coefficient is 1 for a complete graph and 0 for stars, grids, and simple rings', () => {

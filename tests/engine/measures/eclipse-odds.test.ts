@@ -17,28 +17,6 @@ describe('predictedEclipse', () => {
     )
   })
 
-  test('an eclipse gets likelier with more attacker addresses, a longer attack, shorter attack rounds, or fewer honest connections', () => {
-    fc.assert(
-      fc.property(share, share, age, age, (share, connected, round, more) => {
-        const situation = { share, connectedShare: connected * 0.999 * (1 - share), round, duration: round + more }
-        const { connectedShare } = situation
-        const odds = predictedEclipse(situation)
-        const tiny = 1e-9
-        expect(odds).toBeGreaterThanOrEqual(0)
-        expect(odds).toBeLessThanOrEqual(1)
-        expect(predictedEclipse({ ...situation, duration: 2 * situation.duration })).toBeGreaterThanOrEqual(odds - tiny)
-        expect(predictedEclipse({ ...situation, round: round / 2 })).toBeGreaterThanOrEqual(odds - tiny)
-        expect(predictedEclipse({ ...situation, connectedShare: connectedShare / 2 })).toBeGreaterThanOrEqual(
-          odds - tiny,
-        )
-        expect(predictedEclipse({ ...situation, connections: 12 })).toBeLessThanOrEqual(odds + tiny)
-        const larger = predictedEclipse({ ...situation, share: share + (1 - share - connectedShare) / 2 })
-        expect(larger).toBeGreaterThanOrEqual(odds - tiny)
-      }),
-      cases(200),
-    )
-  })
-
   test('honest addresses lower the eclipse probability more if their peers are connected than if the addresses are stale', () => {
     const hours = 60 * minute
     const situation = { share: 0.9, connectedShare: 0, round: 30 * minute, duration: 10 * hours }

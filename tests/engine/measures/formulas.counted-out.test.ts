@@ -19,7 +19,6 @@ import { adaptiveReplication } from '../../../engine/measures/quorum-odds.ts'
 import { framesPerHour } from '../../../engine/measures/radio.ts'
 import { recordSurvival } from '../../../engine/measures/record-odds.ts'
 import { runSnowball } from '../../../engine/measures/snowball.ts'
-import { TimingCorrelation } from '../../../engine/measures/timing-correlation.ts'
 import { WeightedChoice } from '../../../engine/measures/weighted-choice.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
@@ -154,27 +153,6 @@ test('WeightedChoice samples in proportion to weight and never picks a zero-weig
   const at = (next: number): number => choice.draw({ next: () => next } as Parameters<typeof choice.draw>[0])
   expect([0, 0.2499, 0.25, 0.9999].map(at)).toEqual([1, 1, 3, 3])
   expect(() => new WeightedChoice([0, 0])).toThrow('add up to 0')
-})
-
-test('TimingCorrelation guesses a sender whose delay is plausible, preferring one that it has matched to the same exit before', () => {
-  const spy = new TimingCorrelation({ min: 10, max: 30 })
-  const ann = 1
-  const bob = 2
-  const cem = 3
-  spy.enters(ann, 0)
-  expect(spy.leaves(7, 9)).toBeUndefined()
-  expect(spy.leaves(7, 10)).toEqual(ann)
-  expect(spy.leaves(8, 30)).toEqual(ann)
-  expect(spy.leaves(7, 31)).toBeUndefined()
-  spy.enters(bob, 100)
-  spy.enters(cem, 108)
-  expect(spy.leaves(9, 120)).toBe(bob)
-  spy.enters(ann, 200)
-  spy.enters(bob, 209)
-  // The exit's flow is attributed to Ann because she matched this exit before, even though Bob's delay is just as
-  // typical.
-  expect(spy.leaves(7, 225)).toBe(ann)
-  expect(() => new TimingCorrelation({ min: 3, max: 2 })).toThrow('min')
 })
 
 test('Snowball reaches a unanimous decision, on average fewer than 20 rounds after the earliest possible round', () => {

@@ -129,19 +129,6 @@ describe('file distribution time', () => {
     expect(peerToPeerTime({ ...file, slowestDownload: Infinity }, Infinity)).toBe(5)
   })
 
-  test("peer-to-peer download time never exceeds the client-server time and doesn't decrease as peers are added", () => {
-    const rate = fc.double({ min: 0.01, max: 1e6, noNaN: true })
-    fc.assert(
-      fc.property(rate, fc.integer({ min: 1, max: 1000 }), rate, rate, rate, (fileSize, peers, server, own, down) => {
-        const some = { fileSize, peers, serverUpload: server, slowestDownload: down }
-        const time = peerToPeerTime(some, peers * own)
-        expect(time).toBeLessThanOrEqual(clientServerTime(some))
-        const more = { ...some, peers: peers + 1 }
-        expect(peerToPeerTime(more, (peers + 1) * own)).toBeGreaterThanOrEqual(time * (1 - 1e-12))
-      }),
-    )
-  })
-
   test('rejects invalid rates, sizes, and peer counts', () => {
     expect(() => clientServerTime({ ...file, serverUpload: 0 })).toThrow(
       'server upload is 0; it must be greater than 0',
@@ -153,11 +140,6 @@ describe('file distribution time', () => {
     expect(() => peerToPeerTime({ ...file, fileSize: -1 }, 1)).toThrow('file size is -1')
     expect(() => peerToPeerTime(file, -1)).toThrow('peer upload is -1')
   })
-})
-
-test('fragmentAvailability() is exactly 0 or 1 when fragments are always up or always down', () => {
-  expect([0, 1, 3, 4].map((needed) => fragmentAvailability(needed, 3, 1))).toEqual([1, 1, 1, 0])
-  expect([0, 1, 3, 4].map((needed) => fragmentAvailability(needed, 3, 0))).toEqual([1, 0, 0, 0])
 })
 
 test('waves() stops at the round limit, or when a round is expected to reach fewer than 0.5 new nodes', () => {

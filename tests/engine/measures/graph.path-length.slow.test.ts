@@ -12,6 +12,7 @@ import {
 import { diameterAtLeast, distancesFrom, pathLength } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
+import { line } from '../../support/graphs.ts'
 import { allDistances, someGraph } from '../../support/small-graphs.ts'
 
 describe('pathLength', () => {
@@ -116,11 +117,7 @@ describe('diameterAtLeast', () => {
   })
 
   test('diameterAtLeast() is exact on basic topologies, including a path graph when the search starts at the middle node', () => {
-    const line = topologyFromEdges(
-      101,
-      Array.from({ length: 100 }, (_, i) => [i, i + 1] as const),
-    )
-    expect(diameterAtLeast(line, 50)).toBe(100)
+    expect(diameterAtLeast(line(101), 50)).toBe(100)
     expect(diameterAtLeast(complete(30))).toBe(1)
     expect(diameterAtLeast(star(30))).toBe(2)
     expect(diameterAtLeast(ring(31))).toBe(15)

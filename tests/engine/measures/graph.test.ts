@@ -1,79 +1,42 @@
-import { complete, deriveStream, grid, randomGraph, randomOut, ring, star, topologyFromEdges } from '@peerlab/engine'
+import { complete, deriveStream, grid, randomOut, ring, star, topologyFromEdges } from '@peerlab/engine'
 import { componentSizes, degreeDistribution, degrees, distancesFrom, inDegrees } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { fc } from '../../support/fast-check.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 import { adjacencyLists } from '../../support/graphs.ts'
-import { someGraph } from '../../support/small-graphs.ts'
+import { allDistances, someGraph } from '../../support/small-graphs.ts'
 
 describe('componentSizes', () => {
-  test('lists the largest component first', () => {
-    expect(
-      componentSizes(
-        topologyFromEdges(7, [
-          [0, 1],
-          [2, 3],
-          [3, 4],
-        ]),
-      ),
-    ).toEqual([3, 2, 1, 1])
-  })
-
-  test('ignores the direction of links', () => {
-    expect(
-      componentSizes(
-        topologyFromEdges(
-          4,
-          [
-            [1, 0],
-            [2, 0],
-            [3, 2],
-          ],
-          { directed: true },
-        ),
-      ),
-    ).toEqual([4])
-  })
-
   test('componentSizes() ignores nodes that the filter excludes, and any paths through those nodes', () => {
     expect(componentSizes(ring(8), (node) => node % 4 !== 0)).toEqual([3, 3])
     expect(componentSizes(ring(8), () => false)).toEqual([])
   })
 
-  test('matches breadth-first reachability on random graphs', () => {
+  test('matches the pairs that can reach each other in random graphs, regardless of link direction', () => {
     fc.assert(
-      fc.property(fc.nat(100_000), fc.integer({ min: 0, max: 30 }), (seed, tenths) => {
-        const graph = randomGraph(40, tenths / 10, deriveStream(seed, 'components'))
-        const sizes: number[] = []
-        const seen = new Set<number>()
-        for (let node = 0; node < graph.size; node++) {
-          if (seen.has(node)) continue
-          const reached = [...distancesFrom(graph, node).entries()].filter(([, distance]) => distance >= 0)
-          for (const [other] of reached) seen.add(other)
-          sizes.push(reached.length)
-        }
-        expect(componentSizes(graph)).toEqual(sizes.sort((a, b) => b - a))
+      fc.property(someGraph, (topology) => {
+        const edges = adjacencyLists(topology).flatMap((row, from) => row.map((to) => [from, to] as const))
+        const rows = allDistances(topologyFromEdges(topology.size, edges)).map((row) => row.map(Number.isFinite))
+        const components = [...Map.groupBy(rows, String).values()]
+        expect(componentSizes(topology)).toEqual(components.map(({ length }) => length).sort((a, b) => b - a))
       }),
+      cases(300),
     )
   })
 })
 
 describe('distancesFrom', () => {
-  test('counts hops along directed links and returns -1 for unreachable nodes', () => {
-    const topology = topologyFromEdges(
-      5,
-      [
-        [0, 1],
-        [1, 2],
-        [3, 0],
-      ],
-      { directed: true },
-    )
-    expect([...distancesFrom(topology, 0)]).toEqual([0, 1, 2, -1, -1])
-  })
-
   test('rejects an out-of-range start node', () => {
     expect(() => distancesFrom(ring(5), 5)).toThrow('start is 5; it must be an integer from 0 to 4')
     expect(() => distancesFrom(ring(5), -1)).toThrow('start is -1')
+  })
+
+  test('matches Floyd–Warshall on random graphs, with -1 for unreachable nodes', () => {
+    fc.assert(
+      fc.property(someGraph, (topology) => {
+        const expected = allDistances(topology).map((row) => row.map((hops) => (hops === Infinity ? -1 : hops)))
+        expect(expected.map((_, start) => [...distancesFrom(topology, start)])).toEqual(expected)
+      }),
+    )
   })
 
   test('returns the Manhattan distance on a grid', () => {
@@ -82,21 +45,14 @@ describe('distancesFrom', () => {
   })
 })
 
-describe('degrees', () => {
-  test('out-degrees and in-degrees match the adjacency lists', () => {
-    fc.assert(
-      fc.property(someGraph, (topology) => {
-        const rows = adjacencyLists(topology)
-        expect([...degrees(topology)]).toEqual(rows.map((row) => row.length))
-        expect([...inDegrees(topology)]).toEqual(rows.map((_, node) => rows.flat().filter((to) => to === node).length))
-      }),
-    )
-  })
-
-  test('in-degrees equal out-degrees in an undirected graph', () => {
-    const topology = randomGraph(200, 4, deriveStream(1, 'in and out'))
-    expect(inDegrees(topology)).toEqual(degrees(topology))
-  })
+test('out-degrees and in-degrees match the adjacency lists', () => {
+  fc.assert(
+    fc.property(someGraph, (topology) => {
+      const rows = adjacencyLists(topology)
+      expect([...degrees(topology)]).toEqual(rows.map((row) => row.length))
+      expect([...inDegrees(topology)]).toEqual(rows.map((_, node) => rows.flat().filter((to) => to === node).length))
+    }),
+  )
 })
 
 describe('degreeDistribution', () => {

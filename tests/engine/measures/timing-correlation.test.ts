@@ -24,3 +24,7 @@ test.each([
   observer.enters(9, 1180)
   expect(observer.leaves(exit, 1290)).toBe(sender)
 })
+
+test('rejects a minimum delay above the maximum', () => {
+  expect(() => new TimingCorrelation({ min: 3, max: 2 })).toThrow('min')
+})
