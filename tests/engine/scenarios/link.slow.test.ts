@@ -4,10 +4,11 @@ import { cases, fc } from '../../support/fast-check.ts'
 import { runSpec } from '../../support/specs.ts'
 
 describe('a run link', () => {
-  test('a link round-trips any run spec', () => {
+  test('a link round-trips any run spec, using only characters that are safe in chat, URLs, and double quotes', () => {
     fc.assert(
       fc.property(runSpec, (spec) => {
         const link = toLink(spec)
+        expect(link).toMatch(/^peerlab:[a-z-]+\?[-\w.~@,:%;=]+$/)
         expect(isLink(link)).toBe(true)
         expect(fromLink(link)).toEqual({ ...spec, parameters: { ...spec.parameters } })
         expect(toLink(fromLink(link))).toBe(link)
@@ -55,15 +56,6 @@ describe('a run link', () => {
   test("a link that lost its last character still has the original run's fingerprint, so the damage can be detected", () => {
     const link = toLink({ scenario: 'gossip', seed: 7, parameters: { size: 400 } }, { fingerprint: '00ff' })
     expect(readLink(link.slice(0, -1))).toMatchObject({ spec: { parameters: { size: 40 } }, fingerprint: '00ff' })
-  })
-
-  test('a link contains only characters that are safe in chat, URL queries, and double-quoted shell strings', () => {
-    fc.assert(
-      fc.property(runSpec, (spec) => {
-        expect(toLink(spec)).toMatch(/^peerlab:[a-z-]+\?[-\w.~@,:%;=]+$/)
-      }),
-      cases(500),
-    )
   })
 
   test('a link is human-readable, and handwritten variants of it can be parsed', () => {
@@ -137,30 +129,28 @@ test.each([
   expect(fromLink(link)).toEqual({ scenario: 'gossip', seed: 7, parameters: { size: 12 }, actions: [] })
 })
 
-describe('an invalid run link', () => {
-  test('parsing arbitrary text as a link never throws anything but a RangeError', () => {
-    const syntax = 'peerlab: gossip hello ? & = % %7B ~ @ + seed seed=1 size= do= crash {} {"node":1} at= 1 . -'
-    const pieces = fc.constantFrom(...syntax.split(' '), '__proto__', 'é', '\u{1F600}', '\ud800', '\0', ' ')
-    const text = fc.oneof(
-      fc.array(pieces, { maxLength: 12 }).map((list) => `peerlab:gossip?seed=1&${list.join('')}`),
-      fc.array(pieces, { maxLength: 12 }).map((list) => list.join('')),
-      fc.tuple(runSpec, fc.nat(400)).map(([spec, end]) => toLink(spec).slice(0, end)),
-      fc.tuple(runSpec, fc.nat(400), pieces).map(([spec, at, piece]) => {
-        const link = toLink(spec)
-        return link.slice(0, at) + piece + link.slice(at + 1)
-      }),
-    )
-    fc.assert(
-      fc.property(text, (link) => {
-        try {
-          const spec = fromLink(link)
-          expect(scenarios.map(({ id }) => id)).toContain(spec.scenario)
-          expect(Number.isSafeInteger(spec.seed)).toBe(true)
-        } catch (error) {
-          expect(error).toBeInstanceOf(RangeError)
-        }
-      }),
-      cases(2000),
-    )
-  })
+test('parsing arbitrary text as a link never throws anything but a RangeError', () => {
+  const syntax = 'peerlab: gossip hello ? & = % %7B ~ @ + seed seed=1 size= do= crash {} {"node":1} at= 1 . -'
+  const pieces = fc.constantFrom(...syntax.split(' '), '__proto__', 'é', '\u{1F600}', '\ud800', '\0', ' ')
+  const text = fc.oneof(
+    fc.array(pieces, { maxLength: 12 }).map((list) => `peerlab:gossip?seed=1&${list.join('')}`),
+    fc.array(pieces, { maxLength: 12 }).map((list) => list.join('')),
+    fc.tuple(runSpec, fc.nat(400)).map(([spec, end]) => toLink(spec).slice(0, end)),
+    fc.tuple(runSpec, fc.nat(400), pieces).map(([spec, at, piece]) => {
+      const link = toLink(spec)
+      return link.slice(0, at) + piece + link.slice(at + 1)
+    }),
+  )
+  fc.assert(
+    fc.property(text, (link) => {
+      try {
+        const spec = fromLink(link)
+        expect(scenarios.map(({ id }) => id)).toContain(spec.scenario)
+        expect(Number.isSafeInteger(spec.seed)).toBe(true)
+      } catch (error) {
+        expect(error).toBeInstanceOf(RangeError)
+      }
+    }),
+    cases(2000),
+  )
 })

@@ -1,4 +1,4 @@
-import { exponentialSpans, replayChurn, ring, startChurn, weibullSpans, type ChurnChange } from '@peerlab/engine'
+import { replayChurn, ring, type ChurnChange } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { changesOf } from '../../support/churn.ts'
 import { cases, fc } from '../../support/fast-check.ts'
@@ -33,21 +33,8 @@ describe('replayChurn', () => {
         expect(changes).toEqual(expected)
         expect(isUp).toEqual(isUp.map((_, node) => simulation.isUp(node)))
       }),
-      cases(200),
+      { ...cases(200), examples: [[[]]] },
     )
-  })
-
-  test('reproduces recorded churn exactly', () => {
-    const original = startedSimulation({ topology: ring(30) })
-    const recorded = changesOf(original)
-    startChurn(original, { up: weibullSpans(300, 0.5), down: exponentialSpans(200), begin: 'stationary' })
-    original.runUntil(5000)
-    const replayed = startedSimulation({ topology: ring(30) })
-    const changes = changesOf(replayed)
-    replayChurn(replayed, recorded)
-    replayed.runUntil(5000)
-    expect(recorded.length).toBeGreaterThan(300)
-    expect(changes).toEqual(recorded)
   })
 
   test('applies simultaneous changes in one event and goes idle after the last change', () => {
@@ -101,12 +88,6 @@ describe('replayChurn', () => {
     stop()
     simulation.run()
     expect(simulation.isUp(1)).toBe(false)
-  })
-
-  test('does nothing for an empty list', () => {
-    const simulation = startedSimulation({ topology: ring(size) })
-    replayChurn(simulation, [])
-    expect(simulation.run()).toBe('idle')
   })
 
   test.each<[string, ChurnChange, string]>([

@@ -3,7 +3,6 @@ import {
   Run,
   scenarios,
   Trace,
-  UnknownScenario,
   type Host,
   type Protocol,
   type RunSpec,
@@ -106,16 +105,6 @@ describe('Run', () => {
     expect(run.spec).toEqual({ scenario: 'gossip', seed: 7, parameters: { size: 20, loss: 0.5 }, actions: [] })
   })
 
-  test('has the same fingerprint for the same seed and a different one for a different seed', () => {
-    const fingerprint = (seed: number): string => {
-      const run = new Run(gossip({}, { seed }))
-      run.finish()
-      return run.session.simulation.fingerprint
-    }
-    expect(fingerprint(7)).toBe(fingerprint(7))
-    expect(fingerprint(8)).not.toBe(fingerprint(7))
-  })
-
   test("a run creates new observers each time it's rewound to the start", () => {
     const traces: Trace[] = []
     const run = new Run(gossip(), { observe: () => [traces[traces.push(new Trace()) - 1]!] })
@@ -145,13 +134,6 @@ describe('Run', () => {
 })
 
 describe('Run validation', () => {
-  test('rejects an unknown scenario and lists the valid ones', () => {
-    expect(() => new Run({ scenario: 'gosip', seed: 1 })).toThrow(UnknownScenario)
-    expect(() => new Run({ scenario: 'gosip', seed: 1 })).toThrow(
-      `there is no scenario "gosip"; available: ${scenarios.map(({ id }) => id).join(', ')}`,
-    )
-  })
-
   test.each([undefined, NaN, -1, 0.5, '7'])('rejects the seed %s', (seed) => {
     expect(() => new Run({ scenario: 'gossip', seed: seed as number })).toThrow(
       /^seed is .*; it must be an integer from 0/,

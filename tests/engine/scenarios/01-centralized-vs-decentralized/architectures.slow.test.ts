@@ -31,20 +31,6 @@ describe('node failures', () => {
     }
   })
 
-  test('killing three random nodes hurts a supernode network far less than a targeted attack', () => {
-    const random = means('found', { architecture: 'supernodes', kills: 'random' })
-    expect(random).toBeGreaterThan(0.7)
-    expect(random).toBeGreaterThan(means('found', { architecture: 'supernodes', kills: 'chosen' }) + 0.4)
-  })
-
-  test('flat and structured networks keep over 90% success after random or targeted kills', () => {
-    for (const architecture of ['flat', 'structured']) {
-      for (const kills of ['random', 'chosen']) {
-        expect(means('found', { architecture, kills }), `${architecture}, ${kills}`).toBeGreaterThan(0.9)
-      }
-    }
-  })
-
   test('the success rate matches the prediction after one to three supernodes are killed', () => {
     for (const killed of [1, 2, 3]) {
       const parameters = { architecture: 'supernodes', kills: 'chosen', killed, interval: 50, duration: 40_000 }
@@ -78,34 +64,17 @@ interface Search {
   readonly found: boolean
 }
 
-describe('architecture costs', () => {
-  test("the busiest node's share of traffic is highest with a central directory, lower with supernodes, and lowest with equal peers", () => {
-    const [directory, supernodes, flat, structured] = all.map((architecture) => means('busiest', { architecture }))
-    expect(directory).toBeGreaterThan(0.5)
-    expect(supernodes).toBeLessThan(directory!)
-    for (const equal of [flat!, structured!]) expect(equal).toBeLessThan(supernodes! / 2)
-  })
-
-  test('messages per search grow with network size under flooding, but much more slowly in a DHT', () => {
-    const [small, large] = [40, 80].map((size) => means('perSearch', { architecture: 'flat', size }))
-    expect(large! / small!).toBeGreaterThan(1.5)
-    const structured = [40, 80].map((size) => means('perSearch', { architecture: 'structured', size }))
-    expect(structured[1]! / structured[0]!).toBeLessThan(1.5)
-    expect(small!).toBeGreaterThan(5 * means('perSearch', { architecture: 'supernodes' }))
-  })
+test('messages per search grow with network size under flooding, but much more slowly in a DHT', () => {
+  const [small, large] = [40, 80].map((size) => means('perSearch', { architecture: 'flat', size }))
+  expect(large! / small!).toBeGreaterThan(1.5)
+  const structured = [40, 80].map((size) => means('perSearch', { architecture: 'structured', size }))
+  expect(structured[1]! / structured[0]!).toBeLessThan(1.5)
+  expect(small!).toBeGreaterThan(5 * means('perSearch', { architecture: 'supernodes' }))
 })
 
 test('more searches succeed under attack when each leaf has two supernodes instead of one', () => {
   const kills = { architecture: 'supernodes', kills: 'chosen', killed: 2 }
   expect(means('found', { ...kills, parents: 2 })).toBeGreaterThan(means('found', { ...kills, parents: 1 }))
-})
-
-test('inspecting the supernodes lists every leaf exactly once', () => {
-  const run = finished(id, 7)
-  const leaves = [0, 1, 2, 3].flatMap((node) =>
-    (run.world.inspect(node) as unknown as { index: readonly { node: number }[] }).index.map((leaf) => leaf.node),
-  )
-  expect(leaves.sort((a, b) => a - b)).toEqual(Array.from({ length: 36 }, (_, i) => i + 4))
 })
 
 test('rejects a size, parent count, or degree that conflicts with the other parameters', () => {

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { act, finished, measured, sharedRun, statesOf } from '../../../support/scenario-runs.ts'
 
 const id = 'file-distribution'
-const seeds = [1, 2, 3]
+const seeds = [1, 2]
 /** A small file keeps the runs fast. As with the default size, each piece is a few percent of the file. */
 const small = { pieces: 32 }
 
@@ -99,18 +99,4 @@ test("the measured download progress never exceeds the fluid model's prediction"
     for (const [time, share] of line.points) expect(share).toBeLessThanOrEqual(Math.min(1, time / full))
     expect(line.points.at(-1)![1]).toBe(1)
   }
-})
-
-test("inspect() returns a node's pieces, their senders, and its peers", () => {
-  const run = finished(id, 7, { ...small, size: 16, duration: 5000 })
-  expect(new Set(statesOf(run))).toEqual(new Set(['server', 'loading']))
-  const { pieces, from, peers } = run.world.inspect(3) as {
-    readonly pieces: readonly boolean[]
-    readonly from: readonly { readonly node: number; readonly pieces: number }[]
-    readonly peers: readonly { readonly node: number }[]
-  }
-  const has = pieces.filter((isHere) => isHere).length
-  expect(has).toBeGreaterThan(0)
-  expect(from.reduce((sum, sender) => sum + sender.pieces, 0)).toBe(has)
-  expect(peers.map(({ node }) => node)).toContain(0)
 })

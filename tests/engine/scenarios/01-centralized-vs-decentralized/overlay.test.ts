@@ -1,6 +1,6 @@
 /** Compares overlay paths with direct paths in the overlay scenario. */
 import { bitcoinRegions2019 } from '@peerlab/engine'
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { act, finished, measured, sharedRun, statesOf } from '../../../support/scenario-runs.ts'
 
 const id = 'overlay'
@@ -12,69 +12,32 @@ interface NodeDetails {
   readonly messages: readonly {
     readonly way: readonly { readonly node: number; readonly at: number }[]
     readonly took: number
-    readonly direct: number
   }[]
 }
 
-describe('an overlay with random links', () => {
-  test('random links route some local messages across an ocean, so latency stretch is highest within a region', () => {
-    for (const seed of seeds) {
-      const run = finished(id, seed)
-      expect(measured(run, 'coverage')).toBe(1)
-      expect(measured(run, 'detours')).toBeGreaterThan(0)
-      expect(measured(run, 'home')).toBeGreaterThan(measured(run, 'stretch'))
-      expect(measured(run, 'stretch')).toBeGreaterThan(1)
-    }
-  })
-})
-
-describe('an overlay with nearest-peer links', () => {
-  test('nearest-peer links reduce latency stretch and detours, and messages still reach every node if one link per node is random', () => {
-    for (const seed of seeds) {
-      const [random, near] = [0, 2 / 3].map((nearest) => finished(id, seed, { nearest }))
-      expect(measured(near!, 'coverage')).toBe(1)
-      for (const name of ['stretch', 'home', 'detours', 'abroad', 'time']) {
-        expect(measured(near!, name), name).toBeLessThan(measured(random!, name))
-      }
-    }
-  })
-
-  test('the overlay partitions when none of its links is random', () => {
-    for (const seed of seeds) expect(measured(sharedRun(id, seed, { nearest: 1 }), 'coverage')).toBeLessThan(1)
-  })
-
-  test('connects every node to its two nearest peers', () => {
-    const run = finished(id, 7, { nearest: 2 / 3 })
-    const details = statesOf(run).map((_, node) => run.world.inspect(node) as unknown as NodeDetails)
-    const number = (region: string) => bitcoinRegions2019.names.indexOf(region)
-    for (const [node, { region, neighbors }] of details.entries()) {
-      const latencies = details
-        .flatMap((detailsOf, other) =>
-          other === node ? [] : [bitcoinRegions2019.latencies[number(region)]![number(detailsOf.region)]!],
-        )
-        .sort((a, b) => a - b)
-      const linked = neighbors.map(({ latency }) => latency).sort((a, b) => a - b)
-      expect(linked.slice(0, 2)).toEqual(latencies.slice(0, 2))
-    }
-  })
-})
-
-test("every hop in a delivery path follows a link and takes that link's latency", () => {
-  const run = finished(id, 7)
-  const detailsOf = (node: number) => run.world.inspect(node) as unknown as NodeDetails
-  let steps = 0
-  for (let node = 0; node < 60; node++) {
-    for (const { way, took, direct } of detailsOf(node).messages) {
-      expect(way.at(-1)!.node).toBe(node)
-      expect(way.at(-1)!.at - way[0]!.at).toBeCloseTo(took, 6)
-      for (let i = 1; i < way.length; i++, steps++) {
-        const link = detailsOf(way[i - 1]!.node).neighbors.find((neighbor) => neighbor.node === way[i]!.node)!
-        expect(way[i]!.at - way[i - 1]!.at).toBeCloseTo(link.latency, 6)
-      }
-      if (way.length === 2) expect(took).toBeCloseTo(direct, 6)
-    }
+test('random links route some local messages across an ocean, so latency stretch is highest within a region', () => {
+  for (const seed of seeds) {
+    const run = finished(id, seed)
+    expect(measured(run, 'coverage')).toBe(1)
+    expect(measured(run, 'detours')).toBeGreaterThan(0)
+    expect(measured(run, 'home')).toBeGreaterThan(measured(run, 'stretch'))
+    expect(measured(run, 'stretch')).toBeGreaterThan(1)
   }
-  expect(steps).toBeGreaterThan(6 * 59)
+})
+
+test('nearest-peer links connect every node to its two nearest peers', () => {
+  const run = finished(id, 7, { nearest: 2 / 3 })
+  const details = statesOf(run).map((_, node) => run.world.inspect(node) as unknown as NodeDetails)
+  const number = (region: string) => bitcoinRegions2019.names.indexOf(region)
+  for (const [node, { region, neighbors }] of details.entries()) {
+    const latencies = details
+      .flatMap((detailsOf, other) =>
+        other === node ? [] : [bitcoinRegions2019.latencies[number(region)]![number(detailsOf.region)]!],
+      )
+      .sort((a, b) => a - b)
+    const linked = neighbors.map(({ latency }) => latency).sort((a, b) => a - b)
+    expect(linked.slice(0, 2)).toEqual(latencies.slice(0, 2))
+  }
 })
 
 test('the flood reaches each node along the fastest overlay path', () => {

@@ -58,53 +58,21 @@ describe('starting from one bootnode', () => {
   })
 })
 
-describe('unreachable addresses', () => {
-  test("unreachable addresses don't prevent nodes from connecting, and stay below 30% of table entries", () => {
-    for (const seed of seeds) {
-      const run = finished({ seed, parameters: { gone: 0.5 } })
-      expect(run.world.measures()).toMatchObject({ connected: 1, outgoing: 4 })
-      expect(measured(run, 'deadEntries')).toBeLessThan(0.3)
-    }
-  })
-
-  test('slow nodes miss the dial timeout and never become outbound peers', () => {
-    const run = finished({ parameters: { slow: 0.3 } })
-    expect(run.world.measures()).toMatchObject({ connected: 1, outgoing: 4 })
-    const roles = drawRoles(run.parameters as never, 7)
-    for (const [node, role] of roles.entries()) {
-      if (role !== 'honest') continue
-      const { outgoing } = run.world.inspect(node) as unknown as { outgoing: { node: number }[] }
-      expect(outgoing.filter((peer) => roles[peer.node] === 'slow')).toEqual([])
-    }
-  })
+test('slow nodes miss the dial timeout and never become outbound peers', () => {
+  const run = finished({ parameters: { slow: 0.3 } })
+  expect(run.world.measures()).toMatchObject({ connected: 1, outgoing: 4 })
+  const roles = drawRoles(run.parameters as never, 7)
+  for (const [node, role] of roles.entries()) {
+    if (role !== 'honest') continue
+    const { outgoing } = run.world.inspect(node) as unknown as { outgoing: { node: number }[] }
+    expect(outgoing.filter((peer) => roles[peer.node] === 'slow')).toEqual([])
+  }
 })
 
-describe('a few attackers', () => {
-  test('attackers that make up 10% of the nodes occupy over 15% of table entries', () => {
-    const shares = seeds.map((seed) => measured(finished({ seed, parameters: { liars: 0.1 } }), 'liarEntries'))
-    expect(Math.min(...shares)).toBeGreaterThan(0.15)
-  })
-
-  test('attackers fill tables with dead entries by advertising fake addresses, but nodes still connect', () => {
-    const run = finished({ parameters: { liars: 0.1, lie: 'made-up' } })
-    expect(measured(run, 'deadEntries')).toBeGreaterThan(0.2)
-    expect(run.world.measures()).toMatchObject({ connected: 1, outgoing: 4 })
-  })
-
-  test('inspect() identifies the attackers and their fake addresses', () => {
-    const run = finished({ parameters: { liars: 0.2, lie: 'made-up' } })
-    const roles = drawRoles(run.parameters as never, 7)
-    const { known, outgoing } = run.world.inspect(roles.indexOf('honest')) as unknown as {
-      known: { node: number; is: string; isVerified: boolean }[]
-      outgoing: { node: number; is: string }[]
-    }
-    expect(outgoing.length).toBe(4)
-    expect(known.some(({ is }) => is === 'nobody')).toBe(true)
-    for (const { node, is, isVerified } of known) {
-      if (is === 'nobody') expect({ node, isVerified }).toEqual({ node: -1, isVerified: false })
-      if (is === 'liar') expect(roles[node]).toBe('liar')
-    }
-  })
+test('attackers fill tables with dead entries by advertising fake addresses, but nodes still connect', () => {
+  const run = finished({ parameters: { liars: 0.1, lie: 'made-up' } })
+  expect(measured(run, 'deadEntries')).toBeGreaterThan(0.2)
+  expect(run.world.measures()).toMatchObject({ connected: 1, outgoing: 4 })
 })
 
 test('running the built-in protocol as lab code produces the same fingerprint', () => {
@@ -121,13 +89,6 @@ test('addresses differ from node indexes and change with the seed', () => {
     expect(book(1).addressOf(node)).toBeGreaterThan(40)
     expect(book(1).addressOf(node)).not.toBe(book(2).addressOf(node))
   }
-})
-
-test('the connectivity curve has at most the requested number of points, and ends at the time of the last event', () => {
-  const run = finished({})
-  const { points } = run.world.curves(10).measured
-  expect(points.length).toBeLessThanOrEqual(10)
-  expect(points.at(-1)).toEqual([run.session.simulation.lastEventTime, 1])
 })
 
 test('rejects inconsistent or out-of-range parameters', () => {

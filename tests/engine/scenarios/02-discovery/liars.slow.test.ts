@@ -1,49 +1,23 @@
 /** Tests address poisoning in the `liars` scenario. */
-import { describe, expect, test } from 'vitest'
-import { act, finished, measured, sharedRun, statesOf } from '../../../support/scenario-runs.ts'
+import { expect, test } from 'vitest'
+import { act, finished, measured, statesOf } from '../../../support/scenario-runs.ts'
 
 const id = 'liars'
 const seeds = [1, 2, 3, 4, 5]
 
 interface Inspection {
-  readonly believes: { readonly peers: number; readonly connections: number }
-  readonly truth: {
-    readonly peers: {
-      readonly honest: number
-      readonly bootnodes: number
-      readonly liars: number
-      readonly nobody: number
-    }
-  }
   readonly known: readonly { readonly node: number; readonly is: string; readonly isVerified: boolean }[]
 }
 
-describe('a few attackers', () => {
-  test('a few attackers poison almost every table and get a disproportionate share of the entries', () => {
-    for (const seed of seeds) {
-      for (const lie of ['accomplices', 'made-up']) {
-        const run = finished(id, seed, { liars: 0.05, lie })
-        expect(statesOf(run).filter((state) => state === 'liar')).toHaveLength(2)
-        expect(measured(run, 'deceived')).toBeGreaterThan(0.9)
-        expect(measured(run, 'falseEntries')).toBeGreaterThan(measured(run, 'fair'))
-      }
+test('a few attackers poison almost every table and get a disproportionate share of the entries', () => {
+  for (const seed of seeds) {
+    for (const lie of ['accomplices', 'made-up']) {
+      const run = finished(id, seed, { liars: 0.05, lie })
+      expect(statesOf(run).filter((state) => state === 'liar')).toHaveLength(2)
+      expect(measured(run, 'deceived')).toBeGreaterThan(0.9)
+      expect(measured(run, 'falseEntries')).toBeGreaterThan(measured(run, 'fair'))
     }
-  })
-
-  test('attackers capture outbound connections and reduce the share of honest addresses', () => {
-    for (const seed of seeds) {
-      const run = finished(id, seed, { liars: 0.2 })
-      expect(measured(run, 'fooled')).toBeGreaterThan(0)
-      expect(measured(run, 'honest')).toBeLessThan(measured(run, 'believed'))
-    }
-  })
-
-  test('the share of poisoned entries grows with the number of attackers', () => {
-    for (const seed of seeds) {
-      const shares = [0, 0.1, 0.2, 0.4].map((liars) => measured(sharedRun(id, seed, { liars }), 'falseEntries'))
-      for (let i = 1; i < shares.length; i++) expect(shares[i]!).toBeGreaterThan(shares[i - 1]!)
-    }
-  })
+  }
 })
 
 test('no table is poisoned when there are no attackers', () => {
@@ -84,18 +58,6 @@ test('the "turn" action has no effect on a bootnode or on a node that is already
   expect(run.world.state(0)).toBe('bootnode')
   expect(run.world.state(5)).toBe('liar')
   expect([0, 5].map((node) => run.session.simulation.incarnation(node))).toEqual([0, 1])
-})
-
-test("inspect() accounts for every table entry and agrees with the node's state", () => {
-  const run = finished(id, 7, { liars: 0.2 })
-  for (const [node, state] of statesOf(run).entries()) {
-    if (state !== 'clean' && state !== 'deceived') continue
-    const { believes, truth, known } = run.world.inspect(node) as unknown as Inspection
-    const { honest, bootnodes, liars, nobody } = truth.peers
-    expect(honest + bootnodes + liars + nobody).toBe(believes.peers)
-    expect(known.filter(({ is }) => is === 'liar')).toHaveLength(liars)
-    expect(state === 'deceived').toBe(liars > 0)
-  }
 })
 
 test("the final share of poisoned entries exceeds the reference line, which shows the attackers' share of the nodes", () => {

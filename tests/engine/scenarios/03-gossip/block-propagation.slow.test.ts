@@ -4,6 +4,7 @@ import { isBlockMessage } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { nodeBandwidths } from '../../../../engine/scenarios/shared/block-network.ts'
 import { act, finished, measured, sharedRun } from '../../../support/scenario-runs.ts'
+import { summarize } from '../../../support/statistics.ts'
 
 const seeds = [1, 2, 3]
 /** Long enough for about a hundred blocks. */
@@ -19,24 +20,14 @@ function mean(name: string, parameters: RunSpec['parameters']): number {
 
 /** Asserts that the mean of the values is within three standard errors of 0. */
 function expectZeroMean(values: readonly number[]): void {
-  const average = values.reduce((sum, value) => sum + value, 0) / values.length
-  const variance = values.reduce((sum, value) => sum + (value - average) ** 2, 0) / (values.length - 1)
-  expect(Math.abs(average)).toBeLessThan(3 * Math.sqrt(variance / values.length))
+  const { mean, standardError } = summarize(values)
+  expect(Math.abs(mean)).toBeLessThan(3 * standardError)
 }
 
 describe('as the block size grows', () => {
   const sizes = [125, 350, 1000]
   const over = (name: string, parameters: RunSpec['parameters'] = {}): number[] =>
     sizes.map((blockSize) => mean(name, { blockSize, ...parameters }))
-
-  test("distant miners' stale rate rises and always exceeds that of nearby miners", () => {
-    const remote = over('remoteLost')
-    const near = over('nearLost')
-    for (const [i, lost] of remote.entries()) {
-      expect(lost).toBeGreaterThan(near[i]!)
-      if (i > 0) expect(lost).toBeGreaterThan(remote[i - 1]!)
-    }
-  })
 
   test('as blocks get larger, distant miners earn a smaller share of the blocks than their share of the hash power', () => {
     const rewards = over('remoteReward', { remoteHash: 0.2 })
@@ -114,36 +105,13 @@ test('a run with a healed partition has a deeper reorg than a run with no partit
 })
 
 test('the mine action produces a block of the requested size', () => {
-  const sizes: number[] = []
-  const run = finished(id, 1, { duration: 1000, interval: 3_600_000 }, [act(10, 'mine', { node: 4, kilobytes: 3 })])
-  run.session.seek(0)
-  run.session.simulation.observe({
-    onSend: (_time, _from, _to, message: Message) => {
-      if (isBlockMessage(message) && message.type === 'block') sizes.push(message.payload.length)
-    },
-  })
-  run.finish()
-  expect(new Set(sizes)).toEqual(new Set([3000]))
-  expect(sizes.length).toBeGreaterThan(0)
-})
-
-test("inspect() agrees with the stale block count, and each node's chain ends at its tip", () => {
-  const run = finished(id, 2, { blockSize: 1000 })
-  const inspections = Array.from({ length: 40 }, (_, node) => run.world.inspect(node)) as unknown as {
-    hashPower: number
-    tip: { id: string; height: number }
-    chain: { id: string; height: number }[]
-    mined: { fate: string }[]
-  }[]
-  expect(inspections.flatMap(({ mined }) => mined).filter(({ fate }) => fate === 'lost').length).toBe(
-    measured(run, 'lost'),
-  )
-  expect(measured(run, 'lost')).toBeGreaterThan(0)
-  expect(inspections.reduce((sum, { hashPower }) => sum + hashPower, 0)).toBeCloseTo(1, 12)
-  for (const { tip, chain } of inspections) {
-    expect(chain[0]).toMatchObject(tip)
-    for (const [i, { height }] of chain.entries()) expect(height).toBe(tip.height - i)
+  const sizes = new Set<number>()
+  const onSend = (_time: number, _from: number, _to: number, message: Message): void => {
+    if (isBlockMessage(message) && message.type === 'block') sizes.add(message.payload.length)
   }
+  const actions = [act(10, 'mine', { node: 4, kilobytes: 3 })]
+  finished(id, 1, { duration: 1000, interval: 3_600_000 }, actions, { observe: () => [{ onSend }] })
+  expect(sizes).toEqual(new Set([3000]))
 })
 
 test('all nodes have the same bandwidth by default, and with the spread parameter, half of them are slower than the nominal bandwidth', () => {

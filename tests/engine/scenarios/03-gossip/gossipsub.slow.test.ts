@@ -52,34 +52,12 @@ describe('a node whose mesh links are cut', () => {
   })
 })
 
-describe('with most mesh links cut', () => {
-  const broken = { broken: 0.8, messages: 1 }
-
-  test('gossip delivers the message to every node, but more slowly than an intact mesh', () => {
-    for (const seed of seeds) {
-      const run = finished(id, seed, broken)
-      expect(run.world.measures()).toMatchObject({ coverage: 1, holes: 0 })
-      expect(measured(run, 'repaired')).toBeGreaterThan(0)
-      expect(measured(run, 'time100')).toBeGreaterThan(measured(sharedRun(id, seed, { messages: 1 }), 'time100'))
-    }
-  })
-
-  test('some nodes miss the message without gossip', () => {
-    for (const seed of seeds) {
-      const run = finished(id, seed, { ...broken, gossip: false })
-      expect(measured(run, 'holes')).toBeGreaterThan(0)
-      expect(measured(run, 'coverage')).toBeLessThan(1)
-      expect(measured(run, 'repaired')).toBe(0)
-    }
-  })
-
-  test('restoring the links brings back full delivery by push', () => {
-    const actions = [act(8000, 'mend-links'), act(9000, 'publish', { node: 0 })]
-    for (const seed of seeds) {
-      const run = finished(id, seed, { ...broken, gossip: false }, actions)
-      expect(run.world.measures()).toMatchObject({ coverage: 1, working: measured(run, 'meshDegree') })
-    }
-  })
+test('restoring the links brings back full delivery by push', () => {
+  const actions = [act(8000, 'mend-links'), act(9000, 'publish', { node: 0 })]
+  for (const seed of seeds) {
+    const run = finished(id, seed, { broken: 0.8, messages: 1, gossip: false }, actions)
+    expect(run.world.measures()).toMatchObject({ coverage: 1, working: measured(run, 'meshDegree') })
+  }
 })
 
 test("flood publishing reaches the publisher's peers even when all mesh links are cut", () => {

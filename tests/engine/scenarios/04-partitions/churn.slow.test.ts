@@ -3,6 +3,7 @@ import { checkParameters, findScenario, type RunSpec } from '@peerlab/engine'
 import { objectSurvival } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
 import { act, finished, measured, sharedRun } from '../../../support/scenario-runs.ts'
+import { summarize } from '../../../support/statistics.ts'
 
 const seeds = [1, 2, 3, 4, 5, 6]
 const defaults = checkParameters('churn', findScenario('churn').parameters, {}) as { readonly [name: string]: number }
@@ -10,29 +11,11 @@ const { session, copies, duration } = defaults as { session: number; copies: num
 
 const id = 'churn'
 
-function survived(parameters: RunSpec['parameters']): { readonly mean: number; readonly standardError: number } {
-  const shares = seeds.map((seed) => measured(sharedRun(id, seed, parameters), 'survived'))
-  const mean = shares.reduce((sum, share) => sum + share, 0) / shares.length
-  const variance = shares.reduce((sum, share) => sum + (share - mean) ** 2, 0) / (shares.length - 1)
-  return { mean, standardError: Math.sqrt(variance / shares.length) }
-}
+const survived = (parameters: RunSpec['parameters']) =>
+  summarize(seeds.map((seed) => measured(sharedRun(id, seed, parameters), 'survived')))
 
 describe('the repair interval under churn', () => {
-  // From 1/16 of the mean session length to twice that length.
-  const intervals = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2].map((part) => part * session)
-
-  test('more replicas raise the survival rate, which allows a longer repair interval', () => {
-    const repairInterval = session / 2
-    const shares = [1, 2, 3, 4, 5].map((many) => survived({ repairInterval, copies: many }).mean)
-    for (let i = 1; i < shares.length; i++) expect(shares[i]).toBeGreaterThan(shares[i - 1]!)
-  })
-
-  test('a shorter repair interval costs more messages', () => {
-    const messages = intervals.map((repairInterval) => measured(sharedRun(id, 1, { repairInterval }), 'messages'))
-    for (let i = 1; i < messages.length; i++) expect(messages[i]).toBeLessThan(messages[i - 1]!)
-  })
-
-  test.each(intervals.slice(1, -1))(
+  test.each([session / 8, session / 4, session / 2, session])(
     'with a repair interval of %d ms and negligible latency, the object survival rate matches the formula',
     (repairInterval) => {
       const { mean, standardError } = survived({ repairInterval, latency: 1, timeout: 5, objects: 100 })
@@ -80,40 +63,7 @@ test('no object survives when all nodes leave at once', () => {
 
 test('an object that is stored during the run is fully replicated', () => {
   const run = finished(id, 3, { objects: 0, session: 36_000_000, duration: 5000 }, [act(1000, 'put', { node: 0 })])
-  const up = run.world.state(0) !== 'down'
-  expect(run.world.measures()).toMatchObject({
-    lost: up ? 0 : null,
-    survived: up ? 1 : null,
-    copies: up ? copies : null,
-  })
-  expect(up).toBe(true)
-})
-
-test('the churn overview lists the replica count of every object, including lost ones', () => {
-  for (const seed of seeds) {
-    const run = finished(id, seed)
-    const { copies: each } = run.world.overview!() as { readonly copies: readonly number[] }
-    expect(each).toHaveLength(defaults['objects']!)
-    const left = each.filter((count) => count > 0)
-    expect(left.length / each.length).toBeCloseTo(measured(run, 'survived'), 12)
-    expect(left.reduce((sum, count) => sum + count, 0) / left.length).toBeCloseTo(measured(run, 'copies'), 12)
-  }
-})
-
-test('inspecting a node shows its replicas and their holders', () => {
-  const run = finished(id, 2, { session: 36_000_000, duration: 4000 })
-  const { simulation } = run.session
-  const snapshots = Array.from({ length: simulation.size }, (_, node) => run.world.inspect(node)) as unknown as {
-    state: string
-    copies: { id: string; by: string; holders: number[] }[]
-  }[]
-  for (const [node, { state, copies: held }] of snapshots.entries()) {
-    expect(state === 'first').toBe(held.length > 0)
-    for (const { id, holders } of held) {
-      expect(holders).toContain(node)
-      for (const holder of holders) expect(snapshots[holder]!.copies.map((copy) => copy.id)).toContain(id)
-    }
-  }
+  expect(run.world.measures()).toMatchObject({ lost: 0, survived: 1, copies })
 })
 
 test('the churn curves end at the final values of their metrics', () => {

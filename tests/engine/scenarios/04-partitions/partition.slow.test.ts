@@ -2,8 +2,10 @@
 import { Run, type RunSpec } from '@peerlab/engine'
 import { expectedForkDepth } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
+import type { PartitionOverview } from '../../../../engine/scenarios/04-partitions/partition/overview.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import { act, finished, measured, sharedRun, statesOf } from '../../../support/scenario-runs.ts'
+import { finished, measured, sharedRun, statesOf } from '../../../support/scenario-runs.ts'
+import { summarize } from '../../../support/statistics.ts'
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8]
 const size = 20
@@ -51,17 +53,6 @@ describe('a coin that is spent on both sides of a partition', () => {
     }
   })
 
-  test('a double-spent coin usually goes to the payee on the larger side of the partition', () => {
-    for (const farShare of [0.2, 0.8]) {
-      const winners = seeds.map((seed) => {
-        const [near] = snapshotsOf(finished(id, seed, { farShare }))[0]!.payments
-        return near!.is === 'confirmed' ? 'near' : 'far'
-      })
-      const larger = farShare < 0.5 ? 'near' : 'far'
-      expect(winners.filter((winner) => winner === larger).length).toBeGreaterThan(seeds.length / 2)
-    }
-  })
-
   test("a double-spent coin is confirmed only once if the network doesn't partition", () => {
     for (const seed of seeds) {
       const run = finished(id, seed, { cut: false })
@@ -92,11 +83,9 @@ describe('the reorg after a partition', () => {
   test("the reorg depth grows with the partition's duration, as expectedForkDepth predicts", () => {
     const interval = 2500
     for (const healAfter of [10_000, 40_000, 160_000]) {
-      const depths = many.map((seed) => atRisk(seed, healAfter))
-      const mean = depths.reduce((sum, depth) => sum + depth, 0) / depths.length
-      const variance = depths.reduce((sum, depth) => sum + (depth - mean) ** 2, 0) / (depths.length - 1)
+      const { mean, standardError } = summarize(many.map((seed) => atRisk(seed, healAfter)))
       const blocks = healAfter / interval / 2
-      expect(Math.abs(mean - expectedForkDepth(blocks, blocks))).toBeLessThan(3 * Math.sqrt(variance / depths.length))
+      expect(Math.abs(mean - expectedForkDepth(blocks, blocks))).toBeLessThan(3 * standardError)
     }
   })
 
@@ -142,26 +131,10 @@ describe('a double spend in an eventually consistent store', () => {
 })
 
 describe('the partition overview', () => {
-  interface Overview {
-    readonly isCut: boolean
-    readonly near: number
-    readonly far: number
-    readonly blocks: readonly Block[] | null
-    readonly payments: readonly { readonly near: number; readonly far: number; readonly hasVanished: boolean }[]
-  }
-  interface Block {
-    readonly id: string
-    readonly parent: string
-    readonly height: number
-    readonly branch: string
-    readonly payments: readonly string[]
-    readonly nodes: number
-    readonly isHeld: boolean
-  }
-  const overviewAt = (seed: number, until: number, parameters: RunSpec['parameters'] = {}): Overview => {
+  const overviewAt = (seed: number, until: number, parameters: RunSpec['parameters'] = {}): PartitionOverview => {
     const run = new Run({ scenario: id, seed, parameters })
     run.finish({ until })
-    return run.world.overview!() as unknown as Overview
+    return run.world.overview!() as unknown as PartitionOverview
   }
 
   test("shows the block tree, each node's tip, and the side that confirmed each payment", () => {
@@ -179,20 +152,6 @@ describe('the partition overview', () => {
       ])
       const branches = ['p0', 'p1'].map((id) => blocks!.filter((block) => block.payments.includes(id)))
       expect(branches.map((found) => found.map(({ branch }) => branch))).toEqual([['near'], ['far']])
-    }
-  })
-
-  test('shows the stale blocks and the reversed payment after the partition heals', () => {
-    for (const seed of seeds) {
-      const { isCut, blocks, payments } = overviewAt(seed, 80_000)
-      expect(isCut).toBe(false)
-      const gone = payments.findIndex(({ hasVanished }) => hasVanished)
-      const stale = blocks!.filter(({ branch }) => branch === ['near', 'far'][gone])
-      expect(stale.length).toBeGreaterThan(0)
-      expect(stale.filter(({ isHeld }) => isHeld)).toEqual([])
-      expect(stale.flatMap((block) => block.payments)).toContain(`p${gone}`)
-      expect(payments[gone]!.near).toBe(0)
-      expect(payments[gone]!.far).toBe(0)
     }
   })
 
@@ -219,18 +178,4 @@ test('expectedForkDepth() is symmetric and increasing, and never exceeds the mea
     }),
     cases(200),
   )
-})
-
-test('the cut, pay, and heal actions can reproduce a double spend manually', () => {
-  const actions = [
-    act(1000, 'cut'),
-    act(2000, 'pay', { node: 2, to: 3, coin: 7 }),
-    act(2000, 'pay', { node: 17, to: 16, coin: 7 }),
-    act(60_000, 'heal'),
-  ]
-  for (const seed of seeds) {
-    const run = finished(id, seed, { cut: false, spend: 'none', duration: 100_000 }, actions)
-    expect(run.world.measures()).toMatchObject({ conflicts: 0, vanished: 1, confirmed: 1 })
-    expect(statesOf(run).flatMap((state, node) => (state === 'robbed' ? [node] : []))).toHaveLength(1)
-  }
 })

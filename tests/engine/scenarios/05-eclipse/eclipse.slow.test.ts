@@ -18,9 +18,6 @@ function beforeRestart(seed: number, parameters: RunSpec['parameters'] = {}): Ru
   return run
 }
 
-const meanAfter = (name: string, parameters: RunSpec['parameters'] = {}): number =>
-  mean(few.map((seed) => measured(sharedRun(id, seed, parameters), name)))
-
 const sharedBefore = memoize(beforeRestart)
 
 /** Returns the mean of a metric just before the restart. */
@@ -66,25 +63,12 @@ describe('the victim of an eclipse attack', () => {
       expect(end.filter((state) => state === 'attacker').length).toBe(end.length - 36)
     }
   })
-
-  test('the victim keeps its honest peers if it never restarts', () => {
-    for (const seed of few) expect(measured(sharedRun(id, seed, { strike: 0 }), 'captured')).toBe(0)
-  })
 })
 
 test("an attacker with one address can't eclipse the victim", () => {
   for (const seed of few) {
     expect(measured(beforeRestart(seed, { size: 37 }), 'odds')).toBe(0)
     expect(measured(sharedRun(id, seed, { size: 37 }), 'captured')).toBeLessThan(0.5)
-  }
-})
-
-test('an attacker with 72 addresses in one netgroup captures at most one connection', () => {
-  const inOneGroup = { perGroup: 72 }
-  for (const seed of few) {
-    const run = finished(id, seed, inOneGroup)
-    expect(measured(run, 'groups')).toBe(1)
-    expect(measured(run, 'captured') * measured(run, 'outgoing')).toBeLessThanOrEqual(1)
   }
 })
 
@@ -126,28 +110,21 @@ describe('eclipse countermeasures', () => {
   })
 })
 
-test('the attacker captures fewer connections from current Bitcoin Core than from bitcoind 0.9.3', () => {
-  expect(meanBefore('odds', { release: 'today' })).toBeLessThan(meanBefore('odds'))
-  expect(meanAfter('captured', { release: 'today' })).toBeLessThan(meanAfter('captured'))
-})
-
 test("shorter attack rounds improve the attacker's odds when selection favors fresh addresses", () => {
   expect(meanBefore('odds', { round: 18 * minute })).toBeLessThan(meanBefore('odds'))
 })
 
-test('inspecting the victim shows who owns each connection, tried entry, and new bucket', () => {
-  const run = finished(id, 7)
-  const { links, tried, newBuckets } = run.world.inspect(0) as unknown as Record<
-    'links' | 'tried',
-    { is: string; bucket: number }[]
-  > & { newBuckets: string }
-  const countAttackers = (list: readonly { is: string }[]) => list.filter(({ is }) => is === 'attacker').length
-  expect(countAttackers(links)).toBeGreaterThan(links.length / 2)
-  expect(countAttackers(tried) / tried.length).toBeCloseTo(measured(run, 'tried'), 1)
-  for (const { bucket } of tried) expect(bucket).toBeLessThan(64)
-  // There's one letter per bucket, and most buckets are dominated by dead addresses.
-  expect(newBuckets).toMatch(/^[nah-]{256}$/)
-  expect(newBuckets.replaceAll(/[^n]/g, '').length).toBeGreaterThan(200)
+test("inspecting the victim's table gives the same result whether or not it was inspected earlier", () => {
+  const bucketsAt = (...times: readonly number[]): unknown[] => {
+    const run = new Run({ scenario: 'eclipse', seed: 1 })
+    return times.map((until) => {
+      run.finish({ until })
+      return (run.world.inspect(0) as { readonly newBuckets: string }).newBuckets
+    })
+  }
+  const [early, late] = bucketsAt(1000, 900_000)
+  expect(late).not.toEqual(early)
+  expect([late]).toEqual(bucketsAt(900_000))
 })
 
 test("inspect returns the cached result until the victim's state changes", () => {

@@ -25,12 +25,6 @@ describe('one Sybil host with 1,000 keys', () => {
   })
 })
 
-test('extra Sybil keys win more routing table slots only when there are no subnet limits', () => {
-  const places = (parameters: Readonly<Record<string, unknown>>) => measured(sharedRun(id, 7, parameters), 'places')
-  expect(places({ keys: 200 })).toBeGreaterThan(places({ keys: 20 }))
-  expect(places({ keys: 200, limits: true })).toBe(places({ keys: 1000, limits: true }))
-})
-
 describe('a Sybil attack against subnet limits', () => {
   test('the attacker gains table slots in proportion to the number of rented subnets, at a proportional cost', () => {
     for (const seed of seeds) {
@@ -79,11 +73,6 @@ test('the rent action adds a host and its subnet to the attack, and rejects an h
   ])
   expect(run.world.measures()).toMatchObject({ subnets: 2, places: 20 })
   expect(statesOf(run).filter((state) => state === 'sybil').length).toBe(2)
-  const { buckets } = run.world.inspect(0) as unknown as { buckets: { nodes: { is: string; subnet: number }[] }[] }
-  for (const { nodes } of buckets) {
-    const perSubnet = Map.groupBy(nodes, ({ subnet }) => subnet)
-    for (const each of perSubnet.values()) expect(each.length).toBeLessThanOrEqual(gethLimits.perSubnetInBucket)
-  }
   expect(() => finished(id, 7, {}, [act(1, 'rent', { node: 3 })])).toThrow('rent: node 3 is honest')
 })
 

@@ -2,6 +2,7 @@ import { Run, type Message, type RunSpec } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
 import { roundTripsBeforeData } from '../../../../engine/measures/round-trips.ts'
 import { flightsOf } from '../../../../engine/protocols/connection-upgrade/flights.ts'
+import type { UpgradeHistory } from '../../../../engine/scenarios/06-libp2p/connection-upgrade/world.ts'
 import { act, finished } from '../../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3]
@@ -125,19 +126,8 @@ test("replayed, out-of-order, and extra handshake messages don't affect a finish
 })
 
 describe('the connection upgrade history', () => {
-  interface History {
-    readonly dials: readonly { readonly node: number; readonly time: number }[]
-    readonly flights: readonly {
-      readonly from: number
-      readonly flight: number
-      readonly sent: number
-      readonly passed: number | null
-      readonly arrived: number | null
-      readonly lost: number | null
-      readonly says: readonly { readonly text: string; readonly isSealed: boolean }[]
-    }[]
-  }
-  const historyOf = (...args: Parameters<typeof runWith>) => runWith(...args).world.history!() as unknown as History
+  const historyOf = (...args: Parameters<typeof runWith>) =>
+    runWith(...args).world.history!() as unknown as UpgradeHistory
 
   test('the history records when each group of handshake messages was sent and received, and which messages were encrypted', () => {
     const { dials, flights } = historyOf({ rtt: 100 })

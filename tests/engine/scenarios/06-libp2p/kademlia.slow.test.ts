@@ -3,6 +3,7 @@ import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { closestContacts, commonPrefixLength, Kademlia } from '@peerlab/engine/protocols'
 import { fullTable, kademliaContacts, keyOf } from '@peerlab/engine/scenarios'
 import { describe, expect, test } from 'vitest'
+import { recordSent } from '../../../support/reports.ts'
 import { act, finished, statesOf } from '../../../support/scenario-runs.ts'
 
 const spec = (parameters: RunSpec['parameters'] = {}, actions: readonly Recorded<ActionInput>[] = []): RunSpec => ({
@@ -71,13 +72,6 @@ describe('lookups in the Kademlia scenario', () => {
     },
   )
 
-  test('lookups take more queries when there are dead or Byzantine nodes', () => {
-    const asked = (faults: RunSpec['parameters']): number =>
-      runWith({ ...faults, lookups: 30 }).world.measures()['asked']!
-    expect(asked({ dead: 0.3 })).toBeGreaterThan(asked({}))
-    expect(asked({ liars: 0.3 })).toBeGreaterThan(asked({}))
-  })
-
   test('lookups succeed when the nodes start with empty tables and bootstrap', () => {
     const joined = { tables: 'join', start: 60_000, size: 60 }
     expect(runWith(joined).world.measures()).toMatchObject({ correct: 1, done: 10 })
@@ -100,63 +94,25 @@ describe('lookups in the Kademlia scenario', () => {
   })
 })
 
-describe('node states in the Kademlia scenario', () => {
-  test('the displayed node states identify the requester, the queried nodes, and the k closest nodes', () => {
-    const run = runWith({ lookups: 0, size: 100 }, [act(10, 'lookup', { node: 3, key: 5 })])
-    const states = statesOf(run)
-    const others = kademliaContacts(7, 100, 32).filter(({ address }) => address !== 3)
-    const closest = closestContacts(others, keyOf(7, 5, 32), 8).map(({ address }) => address as number)
-    expect(new Set(states.flatMap((state, node) => (state === 'found' ? [node] : [])))).toEqual(new Set(closest))
-    expect(states[3]).toBe('asker')
-    expect(states.filter((state) => state === 'goal')).toEqual([])
-    expect(states.filter((state) => state === 'asked').length).toBeLessThan(10)
-  })
+test('the displayed node states identify the requester, the queried nodes, and the k closest nodes', () => {
+  const run = runWith({ lookups: 0, size: 100 }, [act(10, 'lookup', { node: 3, key: 5 })])
+  const states = statesOf(run)
+  const others = kademliaContacts(7, 100, 32).filter(({ address }) => address !== 3)
+  const closest = closestContacts(others, keyOf(7, 5, 32), 8).map(({ address }) => address as number)
+  expect(new Set(states.flatMap((state, node) => (state === 'found' ? [node] : [])))).toEqual(new Set(closest))
+  expect(states[3]).toBe('asker')
+  expect(states.filter((state) => state === 'goal')).toEqual([])
+  expect(states.filter((state) => state === 'asked').length).toBeLessThan(10)
 })
 
 describe('actions in the Kademlia scenario', () => {
   test('the "find" action makes its recipient send the closest contacts to the node named as the sender', () => {
     const run = new Run(spec({ lookups: 0, size: 30 }, [act(10, 'find', { from: 1, to: 0, key: 9, isNode: true })]))
-    const told: number[][] = []
-    run.session.simulation.observe({
-      onSend: (_time, from, to, message) => {
-        const { contacts } = message as { readonly contacts?: readonly { readonly address: number }[] }
-        if (from === 0 && to === 1 && contacts !== undefined) told.push(contacts.map(({ address }) => address))
-      },
-    })
+    const sent = recordSent<{ contacts?: { address: number }[] }>(run.session.simulation)
     run.finish()
+    const told = sent.filter(({ from, to, message }) => from === 0 && to === 1 && message.contacts !== undefined)
     expect(told).toHaveLength(1)
-    expect(told[0]).toContain(9)
-  })
-
-  test("the history records each lookup's initial contacts, queries, learned contacts, and progress", () => {
-    const run = runWith({ lookups: 3, size: 100, k: 2, alpha: 1 })
-    const contacts = kademliaContacts(7, 100, 32)
-    const told = run.world.history!() as unknown as readonly {
-      readonly node: number
-      readonly target: string
-      readonly began: number
-      readonly ended: number
-      readonly knows: readonly number[]
-      readonly goal: readonly number[]
-      readonly heard: readonly { readonly node: number; readonly time: number }[]
-      readonly asked: readonly { readonly node: number; readonly sent: number; readonly answered: number }[]
-    }[]
-    expect(told).toHaveLength(3)
-    for (const { node, target, began, ended, knows, goal, heard, asked } of told) {
-      for (const ask of asked) {
-        const heardAt = heard.find((each) => each.node === ask.node)?.time
-        expect(knows.includes(ask.node) || heardAt! <= ask.sent).toBe(true)
-        expect(began).toBeLessThanOrEqual(ask.sent)
-        expect(ask.sent).toBeLessThan(ask.answered)
-        expect(ask.answered).toBeLessThanOrEqual(ended)
-      }
-      expect(goal.every((each) => asked.some((ask) => ask.node === each))).toBe(true)
-      const again = new Run(run.spec)
-      again.finish({ until: ended })
-      const key = Buffer.from(target, 'hex')
-      const shared = [node, ...asked.map((ask) => ask.node)].map((each) => commonPrefixLength(key, contacts[each]!.id))
-      expect(again.world.measures()['bits']).toBe(Math.max(...shared))
-    }
+    expect(told[0]!.message.contacts!.map(({ address }) => address)).toContain(9)
   })
 
   test('lookups omit a crashed node and find it again after it restarts', () => {

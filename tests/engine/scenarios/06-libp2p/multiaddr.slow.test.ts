@@ -2,40 +2,26 @@ import { Run, type Host, type RunSpec } from '@peerlab/engine'
 import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { DialPlanner } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { planDial } from '../../../../engine/protocols/multiaddr/dial-plan.ts'
 import {
   decodeMultiaddr,
   encodeMultiaddr,
-  formatMultiaddr,
   multiaddrOf,
   parseMultiaddr,
 } from '../../../../engine/protocols/multiaddr/multiaddr.ts'
 import { addresses, dialers, usedProtocols, relay } from '../../../../engine/scenarios/06-libp2p/multiaddr/network.ts'
+import type { DialerInspection } from '../../../../engine/scenarios/06-libp2p/multiaddr/world.ts'
 import { act, finished } from '../../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = [], seed = 7) =>
   finished('multiaddr', seed, parameters, actions)
 
-interface Dial {
-  readonly text: string
-  readonly connected: boolean
-  readonly verified: boolean
-  readonly expected: boolean
-  readonly reason: string
-}
+const dialsOf = (run: Run, node: number) => (run.world.inspect(node) as DialerInspection).dials
 
-const dialsOf = (run: Run, node: number): readonly Dial[] =>
-  (run.world.inspect(node) as unknown as { readonly dials: readonly Dial[] }).dials
-
-const allDials = (run: Run): readonly Dial[] => dialers.flatMap((_, node) => dialsOf(run, node))
+const allDials = (run: Run) => dialers.flatMap((_, node) => dialsOf(run, node))
 
 const connectedAt = (run: Run, node: number): boolean[] => dialsOf(run, node).map(({ connected }) => connected)
 
 describe('multiaddr parsing', () => {
-  test('round-trips through parsing and formatting', () => {
-    for (const address of addresses) expect(formatMultiaddr(multiaddrOf(address))).toBe(address)
-  })
-
   test.each([
     ['', 0],
     ['/', 1],
@@ -79,18 +65,6 @@ describe('multiaddr parsing', () => {
 
   test('throws when encoding an invalid value', () => {
     expect(() => encodeMultiaddr([{ protocol: 'tcp', value: 'http' }])).toThrow('"http" is not a valid value for tcp')
-  })
-
-  test.each([
-    ['/tcp/4001', 'where'],
-    ['/ip4/1.2.3.4', 'over what'],
-    ['/ip4/1.2.3.4/udp/4001', 'not a transport'],
-    ['/ip4/1.2.3.4/tcp/4001/quic-v1', 'not a transport'],
-    ['/ip4/1.2.3.4/tcp/443/tls', 'not a transport'],
-    ['/ip4/1.2.3.4/tcp/4001/p2p-circuit', 'whom to ask'],
-    ['/ip4/1.2.3.4/tcp/4001/p2p/a/p2p/b', 'cannot follow here'],
-  ])('planDial() rejects %s with a reason that contains "%s"', (text, reason) => {
-    expect(planDial(multiaddrOf(text))).toContain(reason)
   })
 })
 

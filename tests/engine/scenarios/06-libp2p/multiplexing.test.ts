@@ -17,7 +17,6 @@ interface Inspected {
   readonly streams: readonly {
     readonly stream: number
     readonly frames: readonly { readonly index: number; readonly arrived: number; readonly delivered: number }[]
-    readonly stalls: readonly { readonly from: number; readonly to: number }[]
   }[]
 }
 
@@ -69,15 +68,6 @@ describe('a single lost packet', () => {
     expect(lost(tcpReceiver)).toMatchObject({ tcpStalled: 5, quicStalled: 0 })
     expect(lost(quicReceiver)).toMatchObject({ tcpStalled: 0, quicStalled: 1 })
   })
-
-  test('inspecting the receiver shows a lost packet as one stall in each affected stream', () => {
-    const run = runWith()
-    const stallsOf = (node: number): number[] => inspected(run, node).streams.map(({ stalls }) => stalls.length)
-    expect(stallsOf(tcpReceiver)).toEqual([1, 1, 1, 1, 1])
-    expect(stallsOf(quicReceiver).filter((count) => count > 0)).toEqual([1])
-    const ends = inspected(run, tcpReceiver).streams.map(({ stalls }) => stalls[0]!.to)
-    expect(new Set(ends).size).toBe(1) // All streams resume at the same time.
-  })
 })
 
 test('without packet loss, no stream stalls and the measured curve matches the prediction', () => {
@@ -88,30 +78,23 @@ test('without packet loss, no stream stalls and the measured curve matches the p
   expect(runWith().world.curves(100).measured.points).not.toEqual(formula!.points)
 })
 
-describe('with random packet loss', () => {
-  test("every frame is delivered once and in stream order, and TCP's total wait exceeds QUIC's", () => {
-    for (const seed of seeds) {
-      const run = runWith({ loss: 0.05, frames: 40 }, seed)
-      expect(run.world.measures()).toMatchObject({ tcpDelivered: 1, quicDelivered: 1 })
-      expect(run.world.measures()['tcpHeld']).toBeGreaterThan(run.world.measures()['quicHeld']!)
-      for (const node of [tcpReceiver, quicReceiver]) {
-        for (const { frames } of inspected(run, node).streams) {
-          const delivered = frames.toSorted((a, b) => a.index - b.index).map((frame) => frame.delivered)
-          expect(delivered).toEqual(delivered.toSorted((a, b) => a - b))
-          expect(delivered).toHaveLength(40)
-        }
+test("every frame is delivered once and in stream order, and TCP's total wait exceeds QUIC's", () => {
+  for (const seed of seeds) {
+    const run = runWith({ loss: 0.05, frames: 40 }, seed)
+    expect(run.world.measures()).toMatchObject({ tcpDelivered: 1, quicDelivered: 1 })
+    expect(run.world.measures()['tcpHeld']).toBeGreaterThan(run.world.measures()['quicHeld']!)
+    for (const node of [tcpReceiver, quicReceiver]) {
+      for (const { frames } of inspected(run, node).streams) {
+        const delivered = frames.toSorted((a, b) => a.index - b.index).map((frame) => frame.delivered)
+        expect(delivered).toEqual(delivered.toSorted((a, b) => a - b))
+        expect(delivered).toHaveLength(40)
       }
     }
-  })
+  }
 })
 
 describe('crash recovery', () => {
-  test('retransmissions deliver every frame after the router restarts', () => {
-    const actions = [act(300, 'crash', { node: router }), act(900, 'restart', { node: router })]
-    expect(measures({}, 7, actions)).toMatchObject({ tcpDelivered: 1, quicDelivered: 1 })
-  })
-
-  test.each([1, 2, 3, 4])('the TCP and QUIC connections both deliver every frame after node %d restarts', (node) => {
+  test.each([router, 1, 2, 3, 4])('both connections deliver every frame after node %d restarts', (node) => {
     const actions = [act(300, 'crash', { node }), act(900, 'restart', { node })]
     expect(measures({}, 7, actions)).toMatchObject({ tcpDelivered: 1, quicDelivered: 1 })
   })

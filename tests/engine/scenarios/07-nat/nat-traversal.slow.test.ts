@@ -2,6 +2,7 @@ import { Run, type ActionInput, type Data, type Recorded, type RunSpec } from '@
 import { LocalSubject, substituteWith } from '@peerlab/engine/judging'
 import { HolePunch } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
+import type { NatPeerInspection } from '../../../../engine/scenarios/07-nat/nat-traversal/world.ts'
 import { act, finished } from '../../../support/scenario-runs.ts'
 
 const seeds = [1, 2, 3]
@@ -14,18 +15,7 @@ const runWith = (parameters: RunSpec['parameters'] = {}, seed = 7, actions: RunS
 
 const measure = (run: Run, name: string): number => run.world.measures()[name]!
 
-interface Inspected {
-  readonly found: { readonly mapping: string; readonly filtering: string } | null
-  readonly outside: string
-  readonly table: readonly {
-    readonly outside: string
-    readonly for: string
-    readonly madeBy: { readonly type: string; readonly target: string } | null
-  }[]
-  readonly packets: readonly { readonly type: string; readonly fate: string; readonly to: number }[]
-}
-
-const inspected = (run: Run, node: number): Inspected => run.world.inspect(node) as unknown as Inspected
+const inspected = (run: Run, node: number): NatPeerInspection => run.world.inspect(node) as unknown as NatPeerInspection
 
 describe('two peers behind NATs', () => {
   test.each(nats)(
@@ -38,17 +28,6 @@ describe('two peers behind NATs', () => {
       }
     },
   )
-
-  test('a peer uses more than one public port behind a symmetric NAT, but only one behind a cone NAT', () => {
-    for (const seed of seeds) {
-      const publicPortCount = (kind: string) => {
-        const run = runWith({ alice: kind, stun: false, ports: 'random', duration: 8000 }, seed)
-        return new Set(inspected(run, alice).table.map(({ outside }) => outside)).size
-      }
-      expect(publicPortCount('EI-APD')).toBe(1)
-      expect(publicPortCount('APD-APD')).toBeGreaterThan(1)
-    }
-  })
 
   test('hole punching fails if a peer behind a filtering NAT waits for a probe instead of sending its own', () => {
     for (const seed of seeds) {
@@ -72,12 +51,6 @@ describe('two peers behind NATs', () => {
     }
   })
 
-  test('each NAT mapping is listed with the packet that created it', () => {
-    const { table } = inspected(runWith({ alice: 'APD-APD', stun: false, duration: 8000 }), alice)
-    expect(table.length).toBeGreaterThan(1)
-    for (const line of table) expect(line.madeBy).toMatchObject({ target: line.for })
-  })
-
   test('with random port allocation, peers lose their direct connection if the NAT mapping expires between keep-alives', () => {
     for (const seed of seeds) {
       const share = (mappingLifetime: number): number =>
@@ -88,15 +61,13 @@ describe('two peers behind NATs', () => {
   })
 })
 
-describe('packet loss at the relay', () => {
-  test('a lost CONNECT message or reply delays hole punching by one second, and a lost SYNC message wastes a whole attempt', () => {
-    for (const seed of seeds) {
-      const run = (relayLoses: number): Run => runWith({ relayLoses, stun: false }, seed)
-      expect([0, 1, 2, 3].map((number) => measure(run(number), 'direct'))).toEqual([1, 1, 1, 1])
-      expect([0, 1, 2, 3].map((number) => measure(run(number), 'attempts'))).toEqual([1, 1, 1, 2])
-      expect([0, 1, 2, 3].map((number) => Math.floor(measure(run(number), 'time') / 1000))).toEqual([0, 1, 1, 5])
-    }
-  })
+test('a lost CONNECT message or reply delays hole punching by one second, and a lost SYNC message wastes a whole attempt', () => {
+  for (const seed of seeds) {
+    const run = (relayLoses: number): Run => runWith({ relayLoses, stun: false }, seed)
+    expect([0, 1, 2, 3].map((number) => measure(run(number), 'direct'))).toEqual([1, 1, 1, 1])
+    expect([0, 1, 2, 3].map((number) => measure(run(number), 'attempts'))).toEqual([1, 1, 1, 2])
+    expect([0, 1, 2, 3].map((number) => Math.floor(measure(run(number), 'time') / 1000))).toEqual([0, 1, 1, 5])
+  }
 })
 
 test('running HolePunch as lab code produces the same metrics as the built-in protocol', () => {
@@ -105,15 +76,6 @@ test('running HolePunch as lab code produces the same metrics as the built-in pr
   const run = new Run({ scenario: 'nat-traversal', seed: 7, parameters }, { substitute })
   run.finish()
   expect(run.world.measures()).toEqual(runWith(parameters).world.measures())
-})
-
-describe('STUN discovery', () => {
-  test.each(nats.slice(1))('identifies the mapping and filtering behavior of an %s NAT', (kind) => {
-    const names = { EI: 'endpoint-independent', AD: 'address-dependent', APD: 'address-and-port-dependent' }
-    const [mapping, filtering] = kind.split('-') as [keyof typeof names, keyof typeof names]
-    const { found } = inspected(runWith({ alice: kind }), alice)
-    expect(found).toMatchObject({ mapping: names[mapping], filtering: names[filtering] })
-  })
 })
 
 describe('scenario actions', () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { birthdayPunchOdds } from '../../../../engine/measures/formulas.ts'
 import { act, finished, statesOf } from '../../../support/scenario-runs.ts'
 
-const seeds = [1]
+const seed = 1
 
 const runWith = (parameters: RunSpec['parameters'] = {}, seed = 7, actions: RunSpec['actions'] = []) =>
   finished('punching-odds', seed, parameters, actions)
@@ -16,43 +16,35 @@ const threeErrors = (share: number, count: number): number => 3 * Math.sqrt((sha
 test('half of the peer pairs connect within about 177 probes, or half as many probes if twice as many ports are open', () => {
   const half = (openPorts: number, seed: number): number =>
     runWith({ pairs: 100, probes: 1024, openPorts }, seed).world.measures()['half']!
-  for (const seed of seeds) {
-    const once = half(256, seed)
-    const twice = half(512, seed)
-    const spread = threeErrors(0.5, 100)
-    expect(Math.abs(birthdayPunchOdds(256, once) - 0.5)).toBeLessThan(spread)
-    expect(Math.abs(birthdayPunchOdds(512, twice) - 0.5)).toBeLessThan(spread)
-    expect(twice).toBeLessThan(once)
-  }
+  const once = half(256, seed)
+  const twice = half(512, seed)
+  const spread = threeErrors(0.5, 100)
+  expect(Math.abs(birthdayPunchOdds(256, once) - 0.5)).toBeLessThan(spread)
+  expect(Math.abs(birthdayPunchOdds(512, twice) - 0.5)).toBeLessThan(spread)
+  expect(twice).toBeLessThan(once)
 })
 
 test('few pairs connect with one open port, and none connect if both NATs are symmetric', () => {
-  for (const seed of seeds) {
-    expect(connected(runWith({ openPorts: 1 }, seed))).toBeLessThan(connected(runWith({}, seed)) / 4)
-    expect(connected(runWith({ easyMoves: true }, seed))).toBe(0)
-  }
+  expect(connected(runWith({ openPorts: 1 }, seed))).toBeLessThan(connected(runWith({}, seed)) / 4)
+  expect(connected(runWith({ easyMoves: true }, seed))).toBe(0)
 })
 
 test('the measured connection curve stays close to the formula throughout the run', () => {
   const pairs = 100
-  for (const seed of seeds) {
-    const { measured, formula } = runWith({ pairs }, seed).world.curves(50)
-    const worst = measured.points.map(([, share], i) => Math.abs(share - formula!.points[i]![1]))
-    // The Kolmogorov–Smirnov bound at 99.9% confidence is 1.95 / √n.
-    expect(Math.max(...worst)).toBeLessThan(1.95 / Math.sqrt(pairs))
-  }
+  const { measured, formula } = runWith({ pairs }, seed).world.curves(50)
+  const worst = measured.points.map(([, share], i) => Math.abs(share - formula!.points[i]![1]))
+  // The Kolmogorov–Smirnov bound at 99.9% confidence is 1.95 / √n.
+  expect(Math.max(...worst)).toBeLessThan(1.95 / Math.sqrt(pairs))
 })
 
 test("both peers of a pair agree on whether they're connected, and a pair that gave up can connect by sending more probes", () => {
-  for (const seed of seeds) {
-    const run = runWith({ probes: 100 }, seed)
-    const states = statesOf(run)
-    expect(states).toContain('gave-up')
-    for (let hard = 0; hard < 60; hard += 2) expect(states[hard] === 'connected').toBe(states[hard + 1] === 'connected')
-    run.perform('more', { probes: 2000 })
-    run.finish()
-    expect(connected(run)).toBeGreaterThan(connected(runWith({ probes: 100 }, seed)))
-  }
+  const run = runWith({ probes: 100 }, seed)
+  const states = statesOf(run)
+  expect(states).toContain('gave-up')
+  for (let hard = 0; hard < 60; hard += 2) expect(states[hard] === 'connected').toBe(states[hard + 1] === 'connected')
+  run.perform('more', { probes: 2000 })
+  run.finish()
+  expect(connected(run)).toBeGreaterThan(connected(runWith({ probes: 100 }, seed)))
 })
 
 test('a symmetric NAT creates one mapping for each opened port, and the ports differ between peer pairs', () => {

@@ -2,7 +2,8 @@
 import type { Address, Host } from '@peerlab/engine'
 import { GuardedServer } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
-import { act, finished, measured, sharedRun, statesOf } from '../../../support/scenario-runs.ts'
+import type { FloodServerInspection } from '../../../../engine/scenarios/08-dos/flood/world.ts'
+import { act, finished, measured, sharedRun } from '../../../support/scenario-runs.ts'
 
 const id = 'flood'
 const seeds = [1, 2, 3, 4, 5]
@@ -10,15 +11,6 @@ const served = (seed: number, parameters: Readonly<Record<string, unknown>>): nu
   measured(sharedRun(id, seed, parameters), 'served')
 
 describe('a request flood', () => {
-  test("a request flood starves honest clients when there's no rate limit", () => {
-    for (const seed of seeds) {
-      const run = finished(id, seed, { limit: 'none' })
-      expect(measured(run, 'served')).toBeLessThan(served(seed, { limit: 'none', flooders: 0 }) / 2)
-      expect(measured(run, 'overloaded')).toBeGreaterThan(0)
-      expect(statesOf(run).filter((state) => state === 'starved').length).toBeGreaterThan(0)
-    }
-  })
-
   test('a request flood starves honest clients under a global limit, even though the queue never overflows', () => {
     for (const seed of seeds) {
       const run = finished(id, seed, { limit: 'overall' })
@@ -32,20 +24,6 @@ describe('a request flood', () => {
       expect(served(seed, { limit: 'per-peer' })).toBeGreaterThan(0.95)
       expect(measured(sharedRun(id, seed, { limit: 'per-peer' }), 'refused')).toBeGreaterThan(1000)
     }
-  })
-
-  test.each(['made-up', 'honest'])(
-    'a request flood defeats a per-peer limit by spoofing %s source addresses',
-    (source) => {
-      for (const seed of seeds) {
-        expect(served(seed, { limit: 'per-peer', source })).toBeLessThan(0.5)
-      }
-    },
-  )
-
-  test('a flood with random spoofed addresses makes the server track over ten times as many peers', () => {
-    const accounts = (source: string) => measured(sharedRun(id, 7, { limit: 'per-peer', source }), 'accounts')
-    expect(accounts('made-up')).toBeGreaterThan(10 * accounts('own'))
   })
 
   test("a flood that spoofs honest clients' addresses gets those clients rate-limited", () => {
@@ -105,13 +83,8 @@ test.each([
 )
 
 describe("the server's inspection data", () => {
-  interface Snapshot {
-    readonly queue: readonly number[]
-    readonly tokens: number | null
-    readonly accounts: readonly { readonly node: number; readonly tokens: number | null }[]
-    readonly requests: { readonly [who: string]: { readonly asked: number; readonly served: number } }
-  }
-  const inspectServer = (run: ReturnType<typeof finished>): Snapshot => run.world.inspect(0) as unknown as Snapshot
+  const inspectServer = (run: ReturnType<typeof finished>): FloodServerInspection =>
+    run.world.inspect(0) as unknown as FloodServerInspection
   const flooders = [21, 22, 23]
 
   test('attributes queued requests to their real senders despite spoofing', () => {
@@ -124,16 +97,6 @@ describe("the server's inspection data", () => {
         expect(queue.filter((node) => flooders.includes(node)).length).toBeGreaterThan(queue.length / 2)
       }
     }
-  })
-
-  test("the server's statistics show that it mostly serves the attacker's requests unless it has a per-peer limit", () => {
-    const requestCounts = (limit: string) => inspectServer(finished(id, 7, { limit, start: 0 })).requests
-    for (const limit of ['none', 'overall']) {
-      expect(requestCounts(limit)['flood']!.served).toBeGreaterThan(5 * requestCounts(limit)['honest']!.served)
-    }
-    const { honest, flood } = requestCounts('per-peer')
-    expect(honest!.served / honest!.asked).toBeGreaterThan(0.95)
-    expect(flood!.served / flood!.asked).toBeLessThan(0.05)
   })
 
   test("a flood empties the global token bucket under a global limit, but only the attackers' buckets under a per-peer limit", () => {

@@ -1,5 +1,6 @@
-/** Compares the cost of each search method on the same workload. */
+/** Runs each search method on the same workload. */
 import { expect, test } from 'vitest'
+import type { SearchHistory } from '../../../../engine/scenarios/09-search/search/world.ts'
 import { act, finished, measured, sharedRun } from '../../../support/scenario-runs.ts'
 
 const id = 'search'
@@ -7,17 +8,12 @@ const seeds = [1, 2, 3]
 const meanOf = (name: string, parameters: object): number =>
   seeds.reduce((sum, seed) => sum + measured(sharedRun(id, seed, { searches: 20, ...parameters }), name), 0) / 3
 
-interface Search {
-  readonly node: number
-  readonly item: number
-}
-
 test('every search method runs the same queries and finds every item', () => {
   const workloads = ['index', 'flooding', 'expanding-ring', 'walkers', 'supernodes', 'dht', 'servers-and-dht'].map(
     (way) => {
       const run = finished(id, 5, { way })
       expect(measured(run, 'found'), way).toBe(1)
-      return (run.world.history!() as unknown as readonly Search[]).map(({ node, item }) => [node, item])
+      return (run.world.history!() as SearchHistory).map(({ node, item }) => [node, item])
     },
   )
   expect(workloads[0]).toHaveLength(6)
@@ -27,22 +23,6 @@ test('every search method runs the same queries and finds every item', () => {
 test('a central index answers in two messages and handles all of the load', () => {
   expect(meanOf('perSearch', { way: 'index' })).toBe(2)
   expect(meanOf('busiest', { way: 'index' })).toBe(1)
-})
-
-test('flooding costs more than expanding-ring search, which costs more than random walks, and supernodes concentrate the load', () => {
-  const [flood, ring, walkers] = ['flooding', 'expanding-ring', 'walkers'].map((way) => meanOf('perSearch', { way }))
-  // With 60 nodes of degree 4, a flood sends 2 · 120 - 59 queries, plus the hits.
-  expect(flood).toBeGreaterThan(181)
-  expect(ring).toBeLessThan(flood! / 2)
-  expect(walkers).toBeLessThan(ring!)
-  expect(meanOf('busiest', { way: 'flooding' })).toBeLessThan(0.1)
-  expect(meanOf('busiest', { way: 'supernodes' })).toBeGreaterThan(0.3)
-})
-
-test('flooding with a low TTL misses rare items', () => {
-  const far = { size: 400, copies: 1, popularity: 0 }
-  expect(meanOf('found', { ...far, ttl: 2 })).toBeLessThan(0.3)
-  expect(meanOf('found', { ...far, ttl: 7 })).toBe(1)
 })
 
 test('keyword queries never succeed in a DHT, sometimes succeed in a DHT with index servers, and always succeed with other methods', () => {

@@ -1,21 +1,13 @@
 /** Tests the peer-assisted CDN scenario. */
 import type { RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
+import type { OffloadHistory } from '../../../../engine/scenarios/10-swarms/offload.ts'
 import { act, finished, measured } from '../../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = [], seed = 1) =>
   finished('offload', seed, parameters, actions)
 
-interface Visit {
-  readonly node: number
-  readonly came: number
-  readonly from: number | null
-  readonly got: number | null
-  readonly left: number | null
-}
-
-const visitsOf = (run: ReturnType<typeof finished>): readonly Visit[] =>
-  (run.world.history!() as unknown as { readonly visits: readonly Visit[] }).visits
+const visitsOf = (run: ReturnType<typeof finished>) => (run.world.history!() as OffloadHistory).visits
 
 test('the CDN serves a viewer only when no helper is available', () => {
   const visits = visitsOf(runWith())

@@ -3,20 +3,9 @@ import { hexToBytes } from '@noble/hashes/utils.js'
 import { deriveStream, drawKeyPair, Simulation, star, type Message } from '@peerlab/engine'
 import { peerIdOf, SecureChannel } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
+import type { ImpostorHistory } from '../../../../engine/scenarios/11-trust/impostor/world.ts'
 import { act, finished, measured, statesOf } from '../../../support/scenario-runs.ts'
 import { recordEvents } from '../../../support/reports.ts'
-
-interface ImpostorHistory {
-  readonly ends: readonly { readonly node: number; readonly code: string; readonly peerId: string }[]
-  readonly sentences: readonly {
-    readonly node: number
-    readonly text: string
-    readonly sent: string
-    readonly read: string | null
-    readonly passed: string | null
-    readonly heard: string | null
-  }[]
-}
 
 const historyOf = (
   parameters: Parameters<typeof finished>[2],

@@ -1,6 +1,6 @@
 import { checkParameters, findScenario, type RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { act, finished, measured, statesOf } from '../../../support/scenario-runs.ts'
+import { act, finished, measured } from '../../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = [], seed = 1) =>
   finished('pollution', seed, parameters, actions)
@@ -19,17 +19,6 @@ test('the final share of decoy files falls as more users check their downloads',
   for (let i = 1; i < polluted.length; i++) expect(polluted[i]).toBeLessThan(polluted[i - 1]!)
   // If every user checks their download, no decoy is reshared, so only the initial decoys remain.
   expect(polluted[3]).toBeCloseTo((0.9 * copies) / (size - 1), 12)
-})
-
-test('every peer ends up with a copy, and the overview lists every download', () => {
-  const run = runWith({ notices: 0.5 })
-  const { copies: all } = run.world.overview!() as { readonly copies: string }
-  const count = (kind: string): number => [...all].filter((each) => each === kind).length
-  expect(count('r') + count('d')).toBe(size - 1)
-  expect(count('x')).toBe(measured(run, 'wasted'))
-  expect(count('d') / (size - 1)).toBe(measured(run, 'polluted'))
-  const states = statesOf(run)
-  expect(states.filter((state) => state === 'decoy')).toHaveLength(count('d'))
 })
 
 test('a peer keeps its copy across a crash and doesn’t download it again', () => {

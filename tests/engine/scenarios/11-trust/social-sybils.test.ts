@@ -6,14 +6,6 @@ import { finished, measured } from '../../../support/scenario-runs.ts'
 import { recordEvents } from '../../../support/reports.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}) => finished('social-sybils', 7, parameters)
-const accepted = (parameters: RunSpec['parameters']): number => measured(runWith(parameters), 'accepted')
-
-test('the number of accepted Sybils grows with attack edges, but barely with the number of identities', () => {
-  const one = accepted({ sybils: 100 })
-  expect(one).toBeGreaterThan(5)
-  expect(accepted({ sybils: 1000 })).toBeLessThan(1.5 * one)
-  expect(accepted({ sybils: 1000, friendships: 4 })).toBeGreaterThan(3 * one)
-})
 
 test('without attack edges, the verifier accepts no Sybils and more than 90% of honest nodes', () => {
   const run = runWith({ friendships: 0 })

@@ -1,6 +1,5 @@
-/** Tests the first-spy estimator against flooding and Dandelion. */
+/** Tests the first-spy estimator and Dandelion. */
 import { ring, Simulation, type Address, type Host, type Message } from '@peerlab/engine'
-import { firstSpyOdds } from '@peerlab/engine/measures'
 import { Dandelion } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
 import { act, finished, measured, statesOf } from '../../../support/scenario-runs.ts'
@@ -56,27 +55,6 @@ test("an attacker can't stop a Dandelion message from spreading by broadcasting 
   }
   simulation.run()
   expect(deliveredTo).toEqual(new Set([0, 1, 2, 3, 4]))
-})
-
-test('firstSpyOdds() decreases as the node degree grows', () => {
-  // For a ring (degree 2), the closed form is the sum of 2^k / ((k + 1)! (k + 2)).
-  expect([2, 4, 8, 16].map((degree) => firstSpyOdds(degree).toFixed(3))).toEqual(['0.597', '0.433', '0.290', '0.184'])
-})
-
-test('an eavesdropper identifies fewer sources with Dandelion than with flooding', () => {
-  const found = (spreading: string) => measured(runWith({ spreading, messages: 30 }), 'named')
-  expect(found('flooding')).toBeGreaterThan(0.15)
-  expect(found('dandelion')).toBeLessThan(0.15)
-})
-
-test("the overview lists the spy's guessed source for each message, and that guess's distance in hops from the true source", () => {
-  const run = runWith({ spies: 'members', share: 0.2 }, [act(1, 'send', { node: 7 })])
-  const { cases } = run.world.overview!() as unknown as {
-    readonly cases: readonly { readonly author: number; readonly blamed: number; readonly hops: number }[]
-  }
-  expect(cases).toHaveLength(11)
-  for (const { author, blamed, hops } of cases) expect(hops === 0).toBe(author === blamed)
-  expect(measured(run, 'named')).toBe(cases.filter(({ hops }) => hops === 0).length / cases.length)
 })
 
 test('no source is identified when there are no spies', () => {

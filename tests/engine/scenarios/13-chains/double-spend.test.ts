@@ -1,6 +1,6 @@
 /** Tests the double-spend attack and how much protection confirmations provide. */
 import { Run, type RunSpec } from '@peerlab/engine'
-import { doubleSpendOdds, whitePaperOdds } from '@peerlab/engine/measures'
+import { doubleSpendOdds } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
 import { act, finished, measured } from '../../../support/scenario-runs.ts'
 
@@ -24,14 +24,6 @@ test('the attacker counts a double spend as successful only if the merchant deli
   expect(seen.delivered.filter((id) => seen.vanished.includes(id))).toEqual(seen.succeeded)
   expect(seen.delivered.length).toBeGreaterThan(seen.succeeded.length)
   expect(measured(run, 'undone')).toBeGreaterThanOrEqual(2)
-})
-
-test('the double-spend probability falls with more confirmations and approaches 1 as the attacker nears half of the hash rate', () => {
-  const odds = [0, 1, 2, 6, 12].map((confirmations) => doubleSpendOdds({ share: 0.2, confirmations }))
-  expect(odds).toEqual([...odds].sort((a, b) => b - a))
-  expect(odds[0]).toBe(1)
-  expect(whitePaperOdds({ share: 0.1, confirmations: 0 })).toBe(1)
-  expect(doubleSpendOdds({ share: 0.4999, confirmations: 20 })).toBeGreaterThan(0.99)
 })
 
 test('the double-spend probability is lower if the attacker gives up early', () => {

@@ -2,6 +2,7 @@
 import { Run, Simulation, complete, type Host, type Message, type RunSpec } from '@peerlab/engine'
 import { ContentNode, idOf } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
+import type { ProvidersHistory } from '../../../../engine/scenarios/14-storage/providers.ts'
 import { act, finished, measured } from '../../../support/scenario-runs.ts'
 import { recordEvents } from '../../../support/reports.ts'
 
@@ -9,12 +10,7 @@ const hour = 3_600_000
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = []) =>
   finished('providers', 2, { size: 60, ...parameters }, actions)
 
-interface Read {
-  readonly time: number
-  readonly result: 'page' | 'misled' | 'nothing'
-}
-
-const readsOf = (run: Run): readonly Read[] => (run.world.history!() as unknown as { readonly reads: Read[] }).reads
+const readsOf = (run: Run) => (run.world.history!() as ProvidersHistory).reads
 
 test('stale provider records outlive the page until 48 hours after the last republish', () => {
   // The record is published at hours 0 and 22, and the publisher leaves at hour 30.

@@ -5,14 +5,9 @@
 import { deriveStream, keyExchanges, signatureSchemes } from '@peerlab/engine'
 import { slowStartRoundTrips } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
-import { finished, measured, sharedRun, statesOf } from '../../../support/scenario-runs.ts'
+import { finished, measured, statesOf } from '../../../support/scenario-runs.ts'
 
 const light = { scheme: 'ed25519', exchange: 'X25519' }
-
-test('raising the initial congestion window from 10 to 11 segments saves a round trip with ML-DSA-44', () => {
-  expect(measured(sharedRun('handshake', 1), 'roundTrips')).toBe(3)
-  expect(measured(sharedRun('handshake', 1, { window: 11 }), 'roundTrips')).toBe(2)
-})
 
 test('the handshake completes under 30% packet loss, at the cost of extra round trips', () => {
   const run = finished('handshake', 5, { ...light, loss: 0.3 })

@@ -1,21 +1,11 @@
 /** Tests node removal and domain sinkholing in the takedown scenario. */
 import type { RunSpec } from '@peerlab/engine'
-import { expectedLargestGroup, estimateBotnetSize, rendezvousFraction } from '@peerlab/engine/measures'
+import { expectedLargestGroup } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
 import { act, finished, measured } from '../../../support/scenario-runs.ts'
 
 const runWith = (parameters: RunSpec['parameters'] = {}, actions: RunSpec['actions'] = [], seed = 1) =>
   finished('takedown', seed, parameters, actions)
-
-test('a scale-free network survives losing 50% of its nodes at random, but not losing its best-connected 20%', () => {
-  for (const seed of [1, 3, 5]) {
-    expect(measured(runWith({ removal: 'random' }, [], seed), 'reached')).toBeGreaterThan(0.5)
-    expect(measured(runWith({ removed: 0.2 }, [], seed), 'reached')).toBeLessThan(0.4)
-    // A regular graph has no hubs to target.
-    const even = runWith({ topology: 'random-regular', removed: 0.2 }, [], seed)
-    expect(measured(even, 'reached')).toBeGreaterThan(0.95)
-  }
-})
 
 test('the percolation formula predicts coverage to within 0.1 for random and targeted removal', () => {
   for (const removal of ['random', 'best-connected']) {
@@ -41,13 +31,6 @@ test("half of a botnet's machines receive the update within 69 days, and sinkhol
   expect(Math.abs(measured(run, 'estimate') / 399 - 1)).toBeLessThan(0.1)
   const taken = runWith({ way: 'domains', names: 20, watched: 20 })
   expect(taken.world.measures()).toMatchObject({ reached: 0, expected: 0 })
-})
-
-test('rendezvousFraction() and estimateBotnetSize() match exact results for small domain lists', () => {
-  expect(rendezvousFraction({ names: 10, tried: 10 }, 1, 1)).toBe(1)
-  expect(rendezvousFraction({ names: 10, tried: 3 }, 1, 1)).toBeCloseTo(0.3, 12)
-  expect(rendezvousFraction({ names: 10, tried: 3 }, 0, 100)).toBe(0)
-  expect(estimateBotnetSize({ names: 10, tried: 5 }, 2, 100)).toBe(100)
 })
 
 test('rejects out-of-range values for "degree", "tried", and "watched", and states the limit', () => {

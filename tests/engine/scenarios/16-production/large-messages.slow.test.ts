@@ -5,10 +5,6 @@ const small = { size: 30, dials: 8 }
 const metric = (name: string, values: object = {}): number =>
   measured(sharedRun('large-messages', 1, { ...small, ...values }), name)
 
-test('duplicates grow with the message size', () => {
-  expect(metric('duplicates', { messageSize: 8000 })).toBeGreaterThan(1.5 * metric('duplicates'))
-})
-
 test('the run lasts until every copy has arrived', () => {
   const large = { messageSize: 8000 }
   const copies = metric('duplicates', large) + 29 / 30

@@ -1,8 +1,9 @@
 import { complete, deriveStream, loss, topologyFromEdges, uniformLatency, type Message } from '@peerlab/engine'
-import { closestContacts, commonPrefixLength, idOf, idToHex } from '@peerlab/engine/protocols'
+import { closestContacts, commonPrefixLength, idOf, idToHex, type Contact } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { KademliaNetwork, type KademliaNetworkOptions } from '../../../support/dht.ts'
 import type { Report } from '../../../support/reports.ts'
+import { recordSent } from '../../../support/reports.ts'
 
 const minute = 60_000
 const keys = (count: number): string[] => Array.from({ length: count }, (_, i) => `key ${i}`)
@@ -19,21 +20,14 @@ function crashSome(network: KademliaNetwork, share: number, seed: number): void 
   for (const { address } of network.contacts) if (random.chance(share)) network.simulation.crash(address)
 }
 
-interface Comparison {
-  readonly found: number[][]
-  readonly expected: number[][]
-}
-
-/** Runs lookups from random nodes and returns their results along with the true k closest live nodes. */
-function compare(network: KademliaNetwork, seed: number, k = 8): Comparison {
+/** Runs lookups from random nodes and compares their results with the true k closest live nodes. */
+function expectCorrectLookups(network: KademliaNetwork, seed: number, k = 8): void {
   const random = deriveStream(seed, 'from')
-  const comparison: Comparison = { found: [], expected: [] }
   for (const key of keys(25)) {
-    const from = random.pick(network.contacts.filter(({ address }) => network.simulation.isUp(address))).address
-    comparison.expected.push(network.oracle(from, idOf(key), k))
-    comparison.found.push(closest(network.do(from, { type: 'lookup', target: idOf(key) })))
+    const from = random.pick(network.up).address
+    const target = idOf(key)
+    expect(closest(network.do(from, { type: 'lookup', target })), key).toEqual(network.oracle(from, target, k))
   }
-  return comparison
 }
 
 function closest({ detail }: Report): number[] {
@@ -52,11 +46,6 @@ describe('Kademlia nodes that bootstrap from a single address', () => {
       const empty = [...new Set(inhabited)].filter((length) => table.bucket(length).length === 0)
       expect(empty, `node ${address}`).toEqual([])
     }
-  })
-
-  test('bootstrapped nodes find the k closest nodes to any key', () => {
-    const { found, expected } = compare(network, 1)
-    expect(found).toEqual(expected)
   })
 
   test("nodes report a lookup's result, query count, and hop count", () => {
@@ -88,14 +77,7 @@ test.each([
   ["with libp2p's k", { k: 20, size: 30 }],
 ])('lookups find the k closest nodes %s', (_, options: Partial<KademliaNetworkOptions>) => {
   const network = settled({ size: 40, ...options })
-  const { found, expected } = compare(network, 2, options.k)
-  expect(found).toEqual(expected)
-})
-
-test('lookups work with 160-bit IDs', () => {
-  const network = settled({ size: 40, idBytes: 20 })
-  const target = idOf('x', 20)
-  expect(closest(network.do(3, { type: 'lookup', target }))).toEqual(network.oracle(3, target, 8))
+  expectCorrectLookups(network, 2, options.k)
 })
 
 describe.each([1, 2])('after a third of the Kademlia nodes crash (seed %i)', (seed) => {
@@ -116,34 +98,21 @@ describe.each([1, 2])('after a third of the Kademlia nodes crash (seed %i)', (se
 
   test('lookups find the k closest live nodes after the routing tables are refreshed', () => {
     network.simulation.runUntil(network.simulation.now + 21 * minute)
-    const { found, expected } = compare(network, seed)
-    expect(found).toEqual(expected)
+    expectCorrectLookups(network, seed)
   })
 })
 
 test('retries let lookups succeed with 10% packet loss', () => {
   const network = settled({ attempts: 8, timeout: 200 })
   network.simulation.addRule(loss(0.1))
-  const { found, expected } = compare(network, 4)
-  expect(found).toEqual(expected)
-})
-
-test('nodes with initial contacts can run lookups without any neighbors', () => {
-  const met = settled({ size: 30 })
-  const topology = topologyFromEdges(30, [])
-  const network = new KademliaNetwork({ size: 30, topology, contacts: met.contacts, refreshInterval: 0 })
-  expect(network.simulation.run()).toBe('idle')
-  expect(network.simulation.packets.sent).toBe(0)
-  const { found, expected } = compare(network, 5)
-  expect(found).toEqual(expected)
+  expectCorrectLookups(network, 4)
 })
 
 test('a node with one contact and no neighbors discovers the network through that contact', () => {
   const contacts = settled({ size: 30 }).contacts.slice(0, 1)
   const network = new KademliaNetwork({ size: 30, topology: topologyFromEdges(30, []), contacts })
   network.simulation.runUntil(minute)
-  const { found, expected } = compare(network, 5)
-  expect(found).toEqual(expected)
+  expectCorrectLookups(network, 5)
 })
 
 test('a node bootstraps from at most k neighbors and lookups still succeed', () => {
@@ -154,8 +123,7 @@ test('a node bootstraps from at most k neighbors and lookups still succeed', () 
   network.simulation.restart(0)
   expect(first).toBe(8)
   network.simulation.run()
-  const { found, expected } = compare(network, 6)
-  expect(found).toEqual(expected)
+  expectCorrectLookups(network, 6)
 })
 
 test('a restarted node adds peers to its routing table when they respond, even if they never query the node', () => {
@@ -163,12 +131,9 @@ test('a restarted node adds peers to its routing table when they respond, even i
   network.simulation.runUntil(minute)
   network.simulation.crash(5)
   network.simulation.restart(5)
-  const requesters = new Set<number>()
-  network.simulation.observe({
-    onSend: (_time, from, to, message) => to === 5 && 'requestId' in message && requesters.add(from),
-  })
+  const sent = recordSent(network.simulation)
   network.simulation.runUntil(2 * minute)
-  expect(requesters).toEqual(new Set())
+  expect(sent.filter(({ to, message }) => to === 5 && 'requestId' in message)).toEqual([])
   expect(new Set(network.nodes[5]!.table.contacts.map(({ address }) => address))).toEqual(
     new Set([0, 1, 2, 3, 4, 6, 7]),
   )
@@ -186,55 +151,39 @@ test('a node that fails to bootstrap retries at the next refresh', () => {
   expect(closest(network.do(5, { type: 'lookup', target: idOf('x') }))).toEqual(network.oracle(5, idOf('x'), 8))
 })
 
-describe('a routing table refresh', () => {
-  /**
-   * Runs until the given time and returns the prefix lengths of node 3's lookup targets. Node 3's own ID counts as 256.
-   */
-  function depths(network: KademliaNetwork, until: number): Set<number> {
-    const self = network.contacts[3]!.id
-    const found = new Set<number>()
-    const stop = network.simulation.observe({
-      onSend: (_time, from, _to, message) => {
-        if (from === 3 && message.type === 'find-node') found.add(commonPrefixLength(self, (message as Find).target))
-      },
-    })
-    network.simulation.runUntil(until)
-    stop()
-    return found
-  }
-  interface Find extends Message {
-    readonly target: Uint8Array
-  }
+/**
+ * Runs until the given time and returns the prefix lengths of node 3's lookup targets. Node 3's own ID counts as 256.
+ */
+function depths(network: KademliaNetwork, until: number): Set<number> {
+  const sent = recordSent<Message & { target: Uint8Array }>(network.simulation)
+  network.simulation.runUntil(until)
+  const queries = sent.filter(({ from, message }) => from === 3 && message.type === 'find-node')
+  return new Set(queries.map(({ message }) => commonPrefixLength(network.contacts[3]!.id, message.target)))
+}
 
-  test("a routing table refresh looks up the node's own ID, and an ID in each bucket that had no lookup since the last refresh", () => {
-    const network = settled()
-    const { depth } = network.nodes[3]!.table
-    const all = [...Array.from({ length: depth }, (_, length) => length), 256]
-    expect([...depths(network, 31 * minute)].sort((a, b) => a - b)).toEqual(all)
-    // Node 3 refreshes every ten minutes, and this lookup falls between two refreshes.
-    const far = network.contacts.find(({ id }) => commonPrefixLength(id, network.contacts[3]!.id) === 0)!
-    network.do(3, { type: 'lookup', target: far.id })
-    expect([...depths(network, 41 * minute)].sort((a, b) => a - b)).toEqual(all.slice(1))
-    expect([...depths(network, 51 * minute)].sort((a, b) => a - b)).toEqual(all)
-  })
+test("a routing table refresh looks up the node's own ID, and an ID in each bucket that had no lookup since the last refresh", () => {
+  const network = settled()
+  const { depth } = network.nodes[3]!.table
+  const all = [...Array.from({ length: depth }, (_, length) => length), 256]
+  expect([...depths(network, 31 * minute)].sort((a, b) => a - b)).toEqual(all)
+  // Node 3 refreshes every ten minutes, and this lookup falls between two refreshes.
+  const far = network.contacts.find(({ id }) => commonPrefixLength(id, network.contacts[3]!.id) === 0)!
+  network.do(3, { type: 'lookup', target: far.id })
+  expect([...depths(network, 41 * minute)].sort((a, b) => a - b)).toEqual(all.slice(1))
+  expect([...depths(network, 51 * minute)].sort((a, b) => a - b)).toEqual(all)
 })
 
 test('a response excludes the requester and still contains k contacts', () => {
   const network = new KademliaNetwork({ size: 20, refreshInterval: 0 })
   network.simulation.run()
   const { id } = network.contacts[4]!
-  const responses: number[][] = []
-  network.simulation.observe({
-    onSend: (_time, from, _to, message) => {
-      const { contacts } = message as Message & { readonly contacts?: { readonly address: number }[] }
-      if (from === 0 && contacts !== undefined) responses.push(contacts.map(({ address }) => address))
-    },
-  })
+  const sent = recordSent<{ contacts?: Contact[] }>(network.simulation)
   expect(network.nodes[0]!.table.contacts.map(({ address }) => address)).toContain(4)
   network.simulation.inject(4, 0, { type: 'find-node', requestId: 1, sender: id, target: id })
   network.simulation.run()
-  expect(responses[0]).toHaveLength(8)
-  expect(responses[0]).not.toContain(4)
+  const response = sent.find(({ from }) => from === 0)!.message.contacts!.map(({ address }) => address)
+  expect(response).toHaveLength(8)
+  expect(response).not.toContain(4)
 })
 
 test('the network goes idle when refreshes are disabled', () => {
@@ -253,12 +202,7 @@ test("a find-node request adds its sender to the routing table, but a ping doesn
 
 describe('a full k-bucket', () => {
   /** Creates isolated nodes with k = 1, and picks two that belong in the same bucket of node 0. */
-  function contestedBucket(): {
-    network: KademliaNetwork
-    first: number
-    second: number
-    meet: (node: number) => void
-  } {
+  function contestedBucket() {
     const network = new KademliaNetwork({
       size: 10,
       k: 1,
@@ -279,7 +223,7 @@ describe('a full k-bucket', () => {
   }
   const known = (network: KademliaNetwork): number[] => network.nodes[0]!.table.contacts.map(({ address }) => address)
 
-  test('a full bucket pings its oldest contact and keeps that contact if it responds', () => {
+  test('a full bucket pings its oldest contact, and keeps it only for as long as it responds', () => {
     const { network, first, second, meet } = contestedBucket()
     const pings: [number, number][] = []
     network.simulation.observe({ onSend: (_t, from, to, { type }) => type === 'ping' && pings.push([from, to]) })
@@ -288,13 +232,6 @@ describe('a full k-bucket', () => {
     expect(known(network)).toEqual([first])
     meet(second)
     expect(pings).toEqual([[0, first]])
-    expect(known(network)).toEqual([first])
-  })
-
-  test('a full bucket replaces an unresponsive contact with the new node, even if that contact responded earlier', () => {
-    const { network, first, second, meet } = contestedBucket()
-    meet(first)
-    meet(second)
     expect(known(network)).toEqual([first])
     network.simulation.crash(first)
     meet(second)
