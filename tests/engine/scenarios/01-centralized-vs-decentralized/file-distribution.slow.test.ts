@@ -9,7 +9,42 @@ const seeds = [1, 2]
 /** A small file keeps the runs fast. As with the default size, each piece is a few percent of the file. */
 const small = { pieces: 32 }
 
+describe('doubling the number of peers', () => {
+  test('doubling the peer count doubles the client-server distribution time, which stays within 2% of the formula NF/u_s', () => {
+    const [few, many] = [16, 31].map((size) => finished(id, 7, { ...small, way: 'server', size }))
+    for (const run of [few!, many!]) {
+      expect(measured(run, 'time')).toBeGreaterThan(measured(run, 'serverTime'))
+      expect(measured(run, 'time')).toBeLessThan(1.02 * measured(run, 'serverTime'))
+    }
+    expect(measured(many!, 'time') / measured(few!, 'time')).toBeCloseTo(30 / 15, 1)
+  })
+
+  test("doubling the peer count increases the swarm's distribution time by less than 50%, and the time respects the lower bound", () => {
+    for (const seed of seeds) {
+      const [few, many] = [16, 31].map((size) => finished(id, seed, { ...small, size }))
+      for (const run of [few!, many!]) {
+        expect(measured(run, 'time')).toBeGreaterThan(measured(run, 'swarmTime'))
+        expect(measured(run, 'time')).toBeLessThan(measured(run, 'serverTime'))
+      }
+      // The client-server time would grow by a factor of 2, so we require the swarm's factor to stay below 1.5, halfway
+      // between 1 and 2.
+      expect(measured(many!, 'time') / measured(few!, 'time')).toBeLessThan(1.5)
+      expect(measured(many!, 'fromServer')).toBeLessThan(measured(few!, 'fromServer'))
+    }
+  })
+})
+
 describe('free riders', () => {
+  test('a swarm in which no peer uploads takes as long as a server alone', () => {
+    for (const seed of seeds) {
+      const run = finished(id, seed, { ...small, size: 16, peerUpload: 0 })
+      expect(measured(run, 'fromServer')).toBe(1)
+      expect(measured(run, 'swarmTime')).toBe(measured(run, 'serverTime'))
+      expect(measured(run, 'time')).toBeGreaterThan(measured(run, 'serverTime'))
+      expect(measured(run, 'time')).toBeLessThan(1.02 * measured(run, 'serverTime'))
+    }
+  })
+
   test('distribution time grows with the fraction of free riders', () => {
     for (const seed of seeds) {
       const times = [0, 0.5, 1].map((freeRiders) =>

@@ -95,6 +95,27 @@ describe('eclipse countermeasures', () => {
     }
   })
 
+  test('more outbound connections (countermeasure 7) lower the eclipse probability', () => {
+    expect(meanBefore('odds', { moreOutgoing: true })).toBeLessThan(meanBefore('odds'))
+  })
+
+  test('ignoring large unsolicited addr messages (countermeasure 8) keeps dead addresses out of the table', () => {
+    const addresses = (banUnsolicited: boolean) => meanBefore('addresses', { banUnsolicited, bucketSize: 64 })
+    expect(addresses(true)).toBeLessThanOrEqual(108)
+    expect(addresses(false)).toBeGreaterThan(20 * addresses(true))
+  })
+
+  test("anomaly detection (countermeasure 10) limits the attacker's share of the tried table", () => {
+    expect(meanBefore('tried', { anomalyDetection: true })).toBeLessThan(meanBefore('tried') / 1.5)
+  })
+
+  test.each(['deterministicEviction', 'testBeforeEvict', 'moreBuckets'])(
+    "%s lowers the attacker's share of the tried table",
+    (name) => {
+      expect(meanBefore('tried', { [name]: true })).toBeLessThan(meanBefore('tried'))
+    },
+  )
+
   test("all ten countermeasures together reduce the attacker's odds to zero", () => {
     const all = Object.fromEntries(
       Object.entries(new Run({ scenario: id, seed: 1 }).scenario.parameters)

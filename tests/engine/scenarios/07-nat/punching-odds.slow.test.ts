@@ -13,6 +13,14 @@ const connected = (run: Run): number => run.world.measures()['connected']!
 /** Three standard errors for a proportion measured over `count` pairs. */
 const threeErrors = (share: number, count: number): number => 3 * Math.sqrt((share * (1 - share)) / count)
 
+test.each([64, 174, 512])('the fraction of pairs connected after %d probes matches the formula', (probes) => {
+  const pairs = 100
+  const odds = birthdayPunchOdds(256, probes)
+  const run = runWith({ pairs, probes }, 1)
+  expect(Math.abs(connected(run) - odds)).toBeLessThan(threeErrors(odds, pairs))
+  expect(run.world.measures()['expected']).toBeCloseTo(odds, 12)
+})
+
 test('half of the peer pairs connect within about 177 probes, or half as many probes if twice as many ports are open', () => {
   const half = (openPorts: number, seed: number): number =>
     runWith({ pairs: 100, probes: 1024, openPorts }, seed).world.measures()['half']!
