@@ -93,7 +93,7 @@ async function read(submissions: string): Promise<Pick<Result, 'seconds' | 'rssB
   const start = performance.now()
   const roster = join(dirname(submissions), 'roster.csv')
   const { term, warning } = await planGrading({ submissions, roster, labs: 'gossip', dryRun: true })
-  if (warning !== undefined || !term.terms.owners?.length)
+  if (warning !== undefined || !term.settings.owners?.length)
     throw new Error('No submissions matched the roster.', { cause: warning })
   return { seconds: (performance.now() - start) / 1000, rssBytes: process.resourceUsage().maxRSS * 1024 }
 }
