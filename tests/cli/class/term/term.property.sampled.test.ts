@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { initClass } from '../../../../cli/class/class-file/init-class.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { isRelease } from '../../../support/sample.ts'
 import { range } from '../../support/class-data.ts'
 import { ClassRuns, type RunResult } from '../../support/class-runs.ts'
 import { writeClass } from '../../support/graded-class.ts'
@@ -35,6 +36,9 @@ interface Rules {
   readonly freeDays: number
   readonly drops: 0 | 1
 }
+
+/** A push tries two cases of each property. */
+const sampled = (count: number) => cases(isRelease ? count : 2)
 
 const noRules: Rules = { freeDays: 0, drops: 0 }
 
@@ -167,7 +171,7 @@ describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode
         }
       }
     })
-    await fc.assert(property, cases(6))
+    await fc.assert(property, sampled(6))
   })
 
   it('never lets an extension hurt, and lists exactly the grades that fall or that differ within a group', async () => {
@@ -185,7 +189,7 @@ describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode
         expect(isListed(revoked, id, 0)).toBe(plain < score)
       }
     })
-    await fc.assert(property, cases(8))
+    await fc.assert(property, sampled(8))
   })
 
   it('lists a manual grade whenever the stored work earns more', async () => {
@@ -195,7 +199,7 @@ describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode
       await runs.set('cem', String(points), labs[0]!.id)
       expect(isListed(await runs.gradeTerm(mode, [week]), 'cem', 0)).toBe(points < expectedScore(week, 0, 'cem'))
     })
-    await fc.assert(property, cases(5))
+    await fc.assert(property, sampled(5))
   })
 })
 
@@ -230,7 +234,7 @@ it('gives the best grade that late days and a drop allow, week by week as at the
     await weekly.gradeTerm('the file', term)
     expect(weekly.read('gradebook.csv')).toBe(plainGradebook)
   })
-  await fc.assert(property, cases(3))
+  await fc.assert(property, sampled(3))
 })
 
 it('keeps every grade when a class moves from flags to the file that "class init --from" writes', async () => {
@@ -241,5 +245,5 @@ it('keeps every grade when a class moves from flags to the file that "class init
     await runs.gradeFile()
     for (const id of students) expect(runs.labScores(id)).toEqual(term.map((week, i) => expectedScore(week, i, id)))
   })
-  await fc.assert(property, cases(3))
+  await fc.assert(property, sampled(3))
 })
