@@ -4,11 +4,12 @@ import type { ClassOverview } from './class-overview.ts'
 import type { ReadDownload } from './read-download.ts'
 import { studentDeadline, displayName } from './roster/student.ts'
 import { runSanityChecks } from './sanity-checks.ts'
+import { selectLabs } from './select-labs.ts'
 import { summarizeSubmissions } from './submission-summary.ts'
 import { findUngraded } from './submissions/other-work.ts'
 import type { AssignmentSettings, StoredTerm } from './term/assignment.ts'
 import type { GradingDeclaration } from './term/declaration.ts'
-import type { GradedAssignment } from './term/lab-grades.ts'
+import { countedLabSubmissions, type GradedAssignment } from './term/lab-grades.ts'
 import { checkTimeProblems } from './time-problems.ts'
 import { wordingFor } from './spell-option.ts'
 
@@ -64,8 +65,11 @@ function checkDownload(
       ...describeOtherWork(download, term),
     ],
   }
+  // The summary counts the work in all of the assignment's downloads together.
+  const requested = findings.counted.manifests
+  const counted = selectLabs(countedLabSubmissions(term), { requested, labsSpecified: true })
   return {
-    summary: summarizeSubmissions(overview),
+    summary: summarizeSubmissions({ ...overview, counted }),
     warning: settings.anyway === true ? undefined : runSanityChecks(overview),
   }
 }

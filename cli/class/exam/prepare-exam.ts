@@ -28,7 +28,7 @@ export interface ExamRequest extends ExamLocation {
  * answers took the exam on a sheet that we don't have, so they only get one if its code shows that it's the same.
  */
 export async function prepareExam(context: Context, request: ExamRequest): Promise<void> {
-  const { name, sheets = studentFileName(name), candidates, answers } = request
+  const { candidates, answers } = request
   const store = new FrozenSheets(request)
   const students = candidates.map(({ student }) => student)
   const frozen = store.byStudent(students)
@@ -39,9 +39,7 @@ export async function prepareExam(context: Context, request: ExamRequest): Promi
   const pending = candidates.filter(
     ({ student: { id, mightBe } }) => mightBe === undefined && !hasSheet(id) && codes.get(id) !== '',
   )
-  // The name seeds the questions, and a new exam under an old one's name must not repeat them.
-  const seedName = sheets === studentFileName(name) ? name : sheets
-  await makeSheets(context, { ...request, name: seedName, candidates: pending }, (sheet) => {
+  await makeSheets(context, { ...request, candidates: pending }, (sheet) => {
     if ((codes.get(sheet.student.id) ?? sheet.code) === sheet.code) store.add(sheet)
   })
   if (answers === undefined) reportOutdatedSheets(context, candidates, store)
@@ -50,10 +48,12 @@ export async function prepareExam(context: Context, request: ExamRequest): Promi
 /** Makes a sheet for every candidate. A failure is only a warning, and doesn't affect the other sheets. */
 export async function makeSheets(
   context: Context,
-  { name, candidates, key, jobs, signal }: ExamRequest,
+  { name, sheets: directory = studentFileName(name), candidates, key, jobs, signal }: ExamRequest,
   onSheet: (sheet: Sheet) => void,
 ): Promise<void> {
   if (candidates.length === 0) return
+  // The name seeds the questions, and a new exam under an old one's name must not repeat them.
+  const seedName = directory === studentFileName(name) ? name : directory
   const sheets: Sheet[] = []
   const failures: string[] = []
   const progress = new BatchProgress(context, 'exam sheets', () => ({
@@ -66,7 +66,7 @@ export async function makeSheets(
     await runAll(
       candidates,
       { createGrader: () => new Examiner(), key: undefined, jobs, signal },
-      (examiner, candidate) => makeSheet(candidate, { examiner, name, key, signal }),
+      (examiner, candidate) => makeSheet(candidate, { examiner, name: seedName, key, signal }),
       ({ student }, sheet) => {
         if (sheet instanceof Error) {
           failures.push(`${student.id}: ${sheet.message}`)
@@ -79,10 +79,10 @@ export async function makeSheets(
   } finally {
     progress.end()
   }
-  for (const line of substitutionNotes(sheets)) context.err.line(line)
+  for (const line of substitutionNotes(sheets)) context.err.line(`${name}: ${line}`)
   if (failures.length === 0) return
   context.err.line(
-    `Couldn't make ${formatCount(failures.length, 'exam sheets')}. To retry, run the same command again.`,
+    `${name}: Couldn't make ${formatCount(failures.length, 'exam sheets')}. To retry, run the same command again.`,
   )
   for (const line of failures.slice(0, 10)) context.err.line(`  ${safeLine(line)}`)
 }

@@ -131,7 +131,7 @@ function scores(data: PageData): Markup {
     </p>
     <div class="panel">${histogram(shownFractions(data))}</div>
     ${warningList(
-      'Nothing submitted (0 points):',
+      term.hasTermGrade ? 'No labs submitted:' : 'Nothing submitted (0 points):',
       missing.map(({ student }) => student.id),
     )}
     ${warningList(
