@@ -6,11 +6,13 @@ import { formatLateRule } from '../class/grades/late-rule.ts'
 import { findOwnership } from '../class/grades/ownership.ts'
 import type { ManualGrade, StudentGrade } from '../class/grades/student-grade.ts'
 import { scoresOf } from '../class/history/grade-changes.ts'
-import { emptyHistory, type ClassHistory } from '../class/history/history.ts'
+import { emptyHistory, type ClassHistory, type StudentHistory } from '../class/history/history.ts'
 import { latestManualGrades } from '../class/history/follow-students.ts'
 import { matchRosters } from '../class/history/match-rosters.ts'
-import { gradeCells, isStatusText, type ExportRecord } from '../class/history/platform-grades.ts'
+import { gradeCells, isStatusText, normalizeGrade, type ExportRecord } from '../class/history/platform-grades.ts'
 import { classWideSheet } from '../class/roster/assignment-roster.ts'
+import { entryIn, gradeTargets } from '../class/roster/lab-columns.ts'
+import { letterGradeName } from '../class/roster/named-columns.ts'
 import { listStudents, studentWithId, type Student } from '../class/roster/student.ts'
 import { hashUpload, toOwner, uploadName, workKey, type LabSubmission } from '../class/submissions/lab-submission.ts'
 import { withTimes } from '../class/submissions/submission-times.ts'
@@ -23,6 +25,7 @@ import {
   type StoredTerm,
 } from '../class/term/assignment.ts'
 import { gradeLabs } from '../class/term/lab-grades.ts'
+import { letterFor, noRules } from '../class/term/term-rules.ts'
 import type { LabReport } from '../grading/report.ts'
 
 export interface OldClass {
@@ -94,7 +97,7 @@ export function readOldClass(database: DatabaseSync): OldClass {
       oldAssignments?.map(({ origins: _origins, ...each }) => each) ?? reconstructAssignments(oldSettings, work),
     labSubmissions: oldAssignments === undefined ? withTimes(work, oldSettings) : work,
     manualGrades: withCurrentIds(readJson<ManualGrade>(database, 'set_marks'), oldSettings),
-    history: { ...history, written },
+    history: withLetters({ ...history, written }, oldSettings),
   })
   if (oldHistory !== undefined || written.length === 0) return { term, results }
   // Early releases kept no history, but we can recompute the gradebooks that they last wrote.
@@ -224,15 +227,56 @@ function withCurrentIds(grades: readonly ManualGrade[], settings: ClassSettings)
   return latestManualGrades(grades.map((grade) => ({ ...grade, student: newIds.get(grade.student) ?? grade.student })))
 }
 
-/** A manual grade had no scale, so it takes the one that its assignment was last graded on. */
+/** Manual grades and the history's scores had no scale, so each takes the one that its assignment was last graded on. */
 function withScales(term: StoredTerm): StoredTerm {
-  const { removedAssignments = [], formerStudents } = term.history
+  const { removedAssignments = [], students, formerStudents } = term.history
   const maxima = new Map([
     ...removedAssignments.map(({ gradesKey, max }) => [gradesKey, max] as const),
     ...scoredAssignments(term).map(({ name, max }) => [name, max] as const),
   ])
   const scale = (grades: readonly ManualGrade[]): ManualGrade[] =>
     grades.map((grade) => ({ ...grade, outOf: maxima.get(grade.lab) }))
-  const former = formerStudents.map((each) => ({ ...each, manualGrades: scale(each.manualGrades) }))
-  return { ...term, manualGrades: scale(term.manualGrades), history: { ...term.history, formerStudents: former } }
+  const scaleHistory = (history: StudentHistory): StudentHistory => {
+    const scores = Object.entries(history.loweredFrom ?? {}) as [lab: string, score: unknown][]
+    const lowered = scores.map(([lab, score]) => [lab, { score: Number(score), max: maxima.get(lab) }] as const)
+    return { ...history, maxima: Object.fromEntries(maxima), loweredFrom: Object.fromEntries(lowered) }
+  }
+  const history: ClassHistory = {
+    ...term.history,
+    students: students.map(([id, each]) => [id, scaleHistory(each)]),
+    formerStudents: formerStudents.map((each) => ({
+      ...each,
+      manualGrades: scale(each.manualGrades),
+      history: each.history && scaleHistory(each.history),
+    })),
+  }
+  return { ...term, manualGrades: scale(term.manualGrades), history }
+}
+
+/**
+ * Earlier releases took the points that Canvas exports for a letter as an edit, and emptied their record of the cell.
+ * The student's last letter is the only one that we can restore. The points then decide whether the cell has it.
+ */
+function withLetters(history: ClassHistory, { sheet, rules = noRules }: ClassSettings): ClassHistory {
+  if (sheet === undefined || rules.letters.length === 0) return history
+  const target = gradeTargets(sheet, [letterGradeName])[0]!
+  const restore = (id: string, student: StudentHistory): StudentHistory => {
+    const letter = letterFor(student.score, rules)
+    if (letter === null || isStatusText(entryIn(sheet, target, id))) return student
+    const exported = student.exported.map((each) =>
+      each.labs.includes(letterGradeName) && each.values.length === 0
+        ? { ...each, values: [normalizeGrade(letter)] }
+        : each,
+    )
+    return { ...student, exported }
+  }
+  return {
+    ...history,
+    letterScales: [rules.letters],
+    students: history.students.map(([id, each]) => [id, restore(id, each)]),
+    formerStudents: history.formerStudents.map((each) => ({
+      ...each,
+      history: each.history && restore(each.student.id, each.history),
+    })),
+  }
 }

@@ -83,3 +83,6 @@ export interface StudentGrade {
   readonly isExcused?: true | undefined
   readonly remarks: readonly string[]
 }
+
+/** A student's total, and their grade for each lab, exam, and imported assignment. */
+export type GradeRow = Pick<StudentGrade, 'student' | 'score' | 'parts'>

@@ -34,12 +34,11 @@ export interface FollowedAssignments {
 
 interface Known extends KnownAssignment, RemovedAssignment {}
 
-/** What an assignment's records are stored under from now on, and its old and new maximums. */
+/** What an assignment's records are stored under from now on, and its maximum. */
 interface Successor {
   readonly key: string
-  readonly from: number
   /** Absent if the assignment has been removed. */
-  readonly to?: number
+  readonly max?: number
 }
 
 /** Throws if an assignment's `formerly` names nothing that the stored class has. */
@@ -68,15 +67,15 @@ export function followAssignments(
 
   const keys = new Set(declared.map(({ name }) => name))
   const successors = new Map<string, Successor>(
-    [...pairs].map(([{ name, max }, stored]) => [stored.gradesKey, { key: name, from: stored.max, to: max }]),
+    [...pairs].map(([{ name, max }, stored]) => [stored.gradesKey, { key: name, max }]),
   )
   const gone = known.filter(({ gradesKey, hasRecords }) => hasRecords && !successors.has(gradesKey))
   const removed = gone.map((each) => {
     const { isRecent: _isRecent, offeredTo: _offeredTo, hasRecords: _hasRecords, sheet: _sheet, ...assignment } = each
-    const { name, gradesKey, max } = assignment
+    const { name, gradesKey } = assignment
     // The class file doesn't allow parentheses in a name.
     const key = claimName(keys.has(gradesKey) ? `${name} (removed)` : gradesKey, keys)
-    successors.set(gradesKey, { key, from: max })
+    successors.set(gradesKey, { key })
     return { ...assignment, gradesKey: key }
   })
   const candidates = [...unclear.values()].flat()
@@ -177,21 +176,18 @@ function renameRecords(
   const replaced = new Set([...successors.keys()].map(newKey))
   const isKept = (key: string): boolean => successors.has(key) || !replaced.has(key)
   const renameGrades = (grades: readonly ManualGrade[]): ManualGrade[] =>
-    grades.map((grade) => ({ ...grade, lab: newKey(grade.lab), outOf: grade.outOf ?? successors.get(grade.lab)?.to }))
-  const rename = <Value>(byKey: Record<string, Value>, convert = (value: Value, _key: string) => value) =>
+    grades.map((grade) => ({ ...grade, lab: newKey(grade.lab), outOf: grade.outOf ?? successors.get(grade.lab)?.max }))
+  const rename = <Value>(byKey: Record<string, Value>): Record<string, Value> =>
     Object.fromEntries(
       Object.entries(byKey)
         .filter(([key]) => isKept(key))
-        .map(([key, value]) => [newKey(key), convert(value, key)]),
+        .map(([key, value]) => [newKey(key), value]),
     )
-  const rescale = (score: number, key: string): number => {
-    const { from = 1, to = from } = successors.get(key) ?? {}
-    return score * (to / from)
-  }
   const renameHistory = (history: StudentHistory): StudentHistory => ({
     ...history,
-    labScores: rename(history.labScores, (score, key) => score && rescale(score, key)),
-    loweredFrom: rename(history.loweredFrom ?? {}, rescale),
+    labScores: rename(history.labScores),
+    ...(history.maxima && { maxima: rename(history.maxima) }),
+    loweredFrom: rename(history.loweredFrom ?? {}),
     ...(history.manualEdits && { manualEdits: rename(history.manualEdits) }),
     exported: history.exported.map((each) => ({
       ...each,

@@ -1,14 +1,30 @@
 import { formatNumber } from '../../shared/format.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { isSameScore } from '../grades/points.ts'
-import type { GradeRow } from '../term/term-reviews.ts'
+import type { GradeRow } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
-import type { StudentHistory } from './history.ts'
+import type { PastScore, StudentHistory } from './history.ts'
 
-type Scores = Pick<StudentHistory, 'score' | 'labScores'>
+type Scores = Pick<StudentHistory, 'score' | 'labScores' | 'maxima'>
 
 export function scoresOf({ score, parts }: GradeRow): Scores {
-  return { score, labScores: Object.fromEntries(parts.map((part) => [part.lab, part.score])) }
+  const labScores = Object.fromEntries(parts.map((part) => [part.lab, part.score]))
+  return { score, labScores, maxima: Object.fromEntries(parts.map((part) => [part.lab, part.max])) }
+}
+
+export function scoreIn(scores: Scores | undefined, lab: string): PastScore {
+  return { score: scores?.labScores[lab] ?? null, max: scores?.maxima?.[lab] }
+}
+
+/** Whether the percentage is the same, even if the maximum has changed. */
+export function isUnchanged({ score, max }: PastScore, to: PastScore): boolean {
+  return isSameScore(score && max && to.max ? score * (to.max / max) : score, to.score)
+}
+
+/** Adds the score's maximum if it differs from the other one. */
+export function formatScore({ score, max }: PastScore, otherMax?: number): string {
+  if (score === null) return 'no grade'
+  return max && otherMax && max !== otherMax ? `${formatNumber(score)} of ${formatNumber(max)}` : formatNumber(score)
 }
 
 /**
@@ -26,20 +42,19 @@ export function gradeChanges(
     if (before === undefined) return []
     const after = scoresOf(grade)
     const labs = [...new Set([...Object.keys(before.labScores), ...Object.keys(after.labScores)])]
-    const scoresIn = (lab: string) => [before.labScores[lab] ?? null, after.labScores[lab] ?? null] as const
-    const changed = labs.filter((lab) => !isSameScore(...scoresIn(lab)))
+    const changed = labs.filter((lab) => !isUnchanged(scoreIn(before, lab), scoreIn(after, lab)))
     if (ignored.length > 0 && changed.every((lab) => ignored.includes(lab))) return []
-    const changedLabs = changed.map((lab) => `${lab}: ${formatChange(...scoresIn(lab))}`)
+    const changedLabs = changed.map((lab) => `${lab}: ${formatChange(scoreIn(before, lab), scoreIn(after, lab))}`)
     const name = safeLine(displayName(grade.student), 100)
     if (before.score === after.score) return changedLabs.length === 0 ? [] : [`  ${name}, ${changedLabs.join(', ')}`]
     const details = labs.length > 1 && changedLabs.length > 0 ? ` (${changedLabs.join(', ')})` : ''
-    return [`  ${name}: ${formatChange(before.score, after.score)}${details}`]
+    return [`  ${name}: ${formatChange(before, after)}${details}`]
   })
   return changes.length === 0 ? [] : ['Grades that changed:', ...changes]
 }
 
-function formatChange(from: number | null, to: number | null): string {
-  return [from, to].map((score) => (score === null ? 'no grade' : formatNumber(score))).join(' → ')
+function formatChange(from: PastScore, to: PastScore): string {
+  return `${formatScore(from, to.max)} → ${formatScore(to, from.max)}`
 }
 
 /** Returns the labs and assignments that have their first grades. */

@@ -24,8 +24,10 @@ export interface StudentHistory {
   readonly score: number | null
   /** Not rounded, so that they can be converted to a new scale. */
   readonly labScores: { readonly [lab: string]: number | null }
+  /** What each of those scores is out of. Earlier releases' labs have none. */
+  readonly maxima?: { readonly [lab: string]: number }
   /** The previous scores of the grades that went down, for the review list. */
-  readonly loweredFrom?: { readonly [lab: string]: number }
+  readonly loweredFrom?: { readonly [lab: string]: PastScore }
   /** When each manual grade was set or removed, in ISO 8601. Absent in earlier releases. */
   readonly manualEdits?: { readonly [lab: string]: readonly string[] } | undefined
   /** The late days in the latest gradebook. Absent if the student spent none. */
@@ -35,6 +37,12 @@ export interface StudentHistory {
   readonly exported: readonly ExportedGrades[]
   /** Fingerprints of the feedback comments that we wrote for the platform. */
   readonly comments: readonly string[]
+}
+
+export interface PastScore {
+  readonly score: number | null
+  /** Default: the current maximum. */
+  readonly max?: number | undefined
 }
 
 /** The values that we're allowed to overwrite in one cell of the platform's gradebook. */

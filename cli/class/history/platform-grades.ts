@@ -45,13 +45,8 @@ export function gradeCells(
     const grade = points === undefined ? undefined : (studentGrade.letter ?? points)
     const isFree = isEmpty(entry) || valuesFor(target, exported).includes(normalizeGrade(entry))
     const isWritten = grade !== undefined && isFree
-    return {
-      target,
-      entry,
-      grade,
-      isWritten,
-      isOverridden: grade !== undefined && !isFree && normalizeGrade(entry) !== normalizeGrade(grade),
-    }
+    const isOverridden = grade !== undefined && !isFree && normalizeGrade(entry) !== normalizeGrade(grade)
+    return { target, entry, grade, isWritten, isOverridden }
   })
 }
 
@@ -170,22 +165,18 @@ export function feedbackComment(
 
 /** Adds the values that we're about to export for a student to the record of earlier exports. */
 export function recordExport(
-  sheet: ImportSheet | undefined,
+  sheet: ImportSheet,
   studentGrade: StudentGrade,
   before: ExportRecord = noExports,
 ): ExportRecord {
-  if (sheet === undefined) return { exported: before.exported, comments: before.comments }
-  const exported = updateValues(
-    before,
-    gradeCells(sheet, studentGrade, before),
-    ({ entry, grade, isWritten }, known) => {
-      // Once the platform shows a grade that we exported, any change back to an older grade must have been made by the
-      // instructor.
-      const seen = known.indexOf(normalizeGrade(entry))
-      const possible = isEmpty(entry) ? known : seen < 0 ? [] : known.slice(seen)
-      return isWritten && possible.at(-1) !== normalizeGrade(grade) ? [...possible, normalizeGrade(grade)] : possible
-    },
-  )
+  const cells = gradeCells(sheet, studentGrade, before)
+  const exported = updateValues(before, cells, ({ entry, grade, isWritten }, known) => {
+    // Once the platform shows a grade that we exported, any change back to an older grade must have been made by the
+    // instructor.
+    const seen = known.indexOf(normalizeGrade(entry))
+    const possible = isEmpty(entry) ? known : seen < 0 ? [] : known.slice(seen)
+    return isWritten && possible.at(-1) !== normalizeGrade(grade) ? [...possible, normalizeGrade(grade)] : possible
+  })
   const replaced = (commentIn(sheet, studentGrade).match(ourComment) ?? []).filter((text) => isOurs(text, before))
   const comments = [...replaced, remarksOf(studentGrade)].filter((text) => text !== '').map(fingerprintOf)
   return { exported, comments: [...new Set([...before.comments, ...comments])] }
@@ -307,7 +298,7 @@ function updateValues(
 }
 
 /** Platforms export the 80 that we wrote as "80.00" or "80,00". */
-function normalizeGrade(grade: GradeCell['grade']): string {
+export function normalizeGrade(grade: GradeCell['grade']): string {
   const text = String(grade)
   return /^\d+(?:[.,]\d+)?$/.test(text) ? String(Number(text.replace(',', '.'))) : text
 }

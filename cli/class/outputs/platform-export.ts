@@ -7,6 +7,7 @@ import {
   entryPoints,
   gradeCells,
   isOurEntry,
+  isStatusText,
   leftoverGrades,
   platformChanges,
   recordExport,
@@ -126,17 +127,18 @@ export class PlatformExport {
     if (!takesPoints(sheet) || term.students.every(({ grade }) => grade === null)) return
     const advice = "They don't change Peerlab's gradebook or reports."
     const totals = gradeTermAsOne(term)
-    const records = this.#write(sheet, totals, { title: 'Term grade', advice })
+    this.#write(sheet, totals, { title: 'Term grade', advice })
     // A worksheet has only one grade column, so the letter is in its comment.
     if (term.rules.letters.length === 0 || formatOf(sheet).isForOneAssignment === true) return
     const letters = totals.map((total, i): UploadedGrade => {
-      // Our letter would contradict a grade that the instructor has changed on the platform.
-      const { isOverridden } = gradeCells(sheet, total, records.get(total.student.id))[0]!
+      // A student whose term grade is a status on the platform, such as "EX", gets no letter.
+      const hasStatus = isStatusText(gradeCells(sheet, total)[0]!.entry)
       const grade = { ...total, parts: [{ ...total.parts[0]!, lab: letterGradeName }] }
-      return isOverridden ? withoutUpload(grade) : { ...grade, letter: term.students[i]!.letter ?? undefined }
+      return hasStatus ? withoutUpload(grade) : { ...grade, letter: term.students[i]!.letter ?? undefined }
     })
     const lettersSheet = withOurLetters(sheet, [...scales, term.rules.letters], this.#records)
-    this.#write(lettersSheet, letters, { title: 'Letter grade', stem: 'letters', advice })
+    const fix = "If you didn't enter one, it may be an earlier release's letter: clear it, and export the roster again."
+    this.#write(lettersSheet, letters, { title: 'Letter grade', stem: 'letters', advice: `${advice} ${fix}` })
   }
 
   /** Returns what we had exported to the sheet's cells before this run, by student ID. */

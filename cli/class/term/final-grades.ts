@@ -1,7 +1,7 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
 import type { Review } from '../grades/reviews.ts'
-import type { LabGrade, ManualGrade } from '../grades/student-grade.ts'
+import type { GradeRow, LabGrade, ManualGrade } from '../grades/student-grade.ts'
 import type { PlatformExport, UncountedEntry } from '../outputs/platform-export.ts'
 import { scoredAssignments, type Assignment, type StoredTerm } from './assignment.ts'
 import { combineGrades, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
@@ -15,7 +15,6 @@ import {
   reviewDecreases,
   reviewGroups,
   reviewOverrides,
-  type GradeRow,
 } from './term-reviews.ts'
 import { weighGrades } from './weigh-grades.ts'
 
@@ -117,12 +116,6 @@ function gradeTerm(
 
 /** Lets the review list and the history treat an exam or an imported grade like a lab. */
 function toLabGrade({ name, score, max }: AssignmentGrade, manualGrades: readonly ManualGrade[]): LabGrade {
-  return {
-    lab: name,
-    points: score,
-    score,
-    max,
-    isGraded: score !== null,
-    byHand: manualGrades.find(({ lab }) => lab === name),
-  }
+  const byHand = manualGrades.find(({ lab }) => lab === name)
+  return { lab: name, points: score, score, max, isGraded: score !== null, byHand }
 }

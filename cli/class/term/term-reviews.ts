@@ -3,16 +3,14 @@ import { formatCount, formatNumber } from '../../shared/format.ts'
 import { latePolicyFor } from '../grades/lateness.ts'
 import { isSameScore } from '../grades/points.ts'
 import type { Review } from '../grades/reviews.ts'
-import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
-import type { StudentHistory } from '../history/history.ts'
+import type { GradeRow, LabGrade } from '../grades/student-grade.ts'
+import { formatScore, isUnchanged, scoreIn } from '../history/grade-changes.ts'
+import type { PastScore, StudentHistory } from '../history/history.ts'
 import { displayName, type Student } from '../roster/student.ts'
 import type { Assignment } from './assignment.ts'
 import type { GradedAssignment } from './lab-grades.ts'
 import type { ScoredAssignment } from './scored-assignment.ts'
 import { findTermGrade, type AssignmentGrade, type TermResults } from './term-results.ts'
-
-/** A student's total, and their grade for each lab, exam, and imported assignment. */
-export type GradeRow = Pick<StudentGrade, 'student' | 'score' | 'parts'>
 
 function review(student: Student, grade: LabGrade, reason: string): Review {
   return { student, lab: grade.lab, grade, reasons: [reason], isQuestion: false }
@@ -27,15 +25,16 @@ type Decreases = Pick<StudentHistory, 'loweredFrom' | 'lateDays' | 'formerLateDa
  */
 export function findDecreases({ parts }: GradeRow, before: StudentHistory | undefined): Decreases {
   const isRepeat = parts.every(
-    ({ lab, score }) => before?.labScores[lab] !== undefined && isSameScore(before.labScores[lab], score),
+    (part) => before?.labScores[part.lab] !== undefined && isUnchanged(scoreIn(before, part.lab), part),
   )
-  const loweredFrom: Record<string, number> = {}
-  for (const { lab, score, byHand } of parts) {
+  const loweredFrom: Record<string, PastScore> = {}
+  for (const { lab, score, max, byHand } of parts) {
     const last = before?.labScores[lab]
     // A grade can be withheld for a while, and then come back lower.
     const remembered = last === null || (isRepeat && byHand === undefined) ? before?.loweredFrom?.[lab] : undefined
-    const previous = remembered ?? last ?? 0
-    if ((score ?? 0) < previous && !isSameScore(score, previous)) loweredFrom[lab] = previous
+    const previous = remembered ?? scoreIn(before, lab)
+    const isLower = (score ?? 0) / max < (previous.score ?? 0) / (previous.max ?? max)
+    if (isLower && !isUnchanged(previous, { score, max })) loweredFrom[lab] = previous
   }
   const spent = parts.flatMap(({ lab, lateDays }) => (lateDays === undefined ? [] : [[lab, lateDays] as const]))
   const formerLateDays = isRepeat ? before?.formerLateDays : before?.lateDays
@@ -59,7 +58,8 @@ export function reviewDecreases(row: GradeRow, before: StudentHistory | undefine
         return kind === 'labs' ? [{ ...grade, labs, gained }] : []
       })
       const cause = isSetByHand(part) ? '' : explainLostDays(part, changes)
-      return review(row.student, part, `the grade went down from ${formatNumber(previous.get(part.lab)!)}${cause}`)
+      const from = formatScore(previous.get(part.lab)!, part.max)
+      return review(row.student, part, `the grade went down from ${from}${cause}`)
     })
 }
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
+import { letterGradeName } from '../../../cli/class/roster/named-columns.ts'
 import { parseRoster } from '../../../cli/class/roster/roster.ts'
 import { labSubmissionOf, studentOf } from '../support/class-data.ts'
 import { ClassRuns } from '../support/class-runs.ts'
@@ -112,4 +113,38 @@ it('asks for a manual grade that was already above the maximum', async () => {
     output: expect.stringContaining('npx peerlab class set bob account POINTS'),
   })
   expect(runs.byId('grade')).toEqual({ ann: '85', bob: '', cem: '' })
+})
+
+it('keeps a decrease on the review list, with the scale that it had', async () => {
+  const runs = new ClassRuns('id\nann\nbob')
+  const record = { score: 85, labScores: { account: 17 }, loweredFrom: { account: 18 }, exported: [], comments: [] }
+  writeOldClass(runs.out, { labs: [], roster, classFile: '/elsewhere/class.yaml', inputs: [] }, [], {
+    assignments: [[{ kind: 'imported', name: 'account', labs: [], max: 20, scores: [] }]],
+    history: [{ origins: [], students: [['ann', record]], formerStudents: [], fileHashes: {} }],
+  })
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,8.5' })
+  expect((await runs.gradeFile(classFile)).output.match(/went down.*/g)).toEqual(['went down from 18 of 20'])
+})
+
+it("updates a letter whose points were mistaken for an edit, and says what to do if it can't tell", async () => {
+  const canvas = `Student,ID,Section,Letter grade (9)
+Points Possible,,,100
+Ann,ann,A,100.00
+Bob,bob,A,89.00
+Cem,cem,A,A`
+  const runs = new ClassRuns(canvas)
+  const otherGrades = new Map([[letterGradeName, letterGradeName]])
+  const { students, sheet } = parseRoster(canvas, 'roster.csv', { otherGrades })
+  const letters = Object.entries({ A: 90, B: 80, F: 0 }).map(([letter, from]) => ({ letter, from }))
+  const exported = [{ column: 'Letter grade (9)', labs: [letterGradeName], values: [] }]
+  const records = students.map(({ id }) => [id, { score: 95, labScores: {}, exported, comments: [] }])
+  const rules = { freeDays: 0, dropLowest: [], letters }
+  writeOldClass(runs.out, { labs: [], roster: students, sheet, rules, classFile: '/class.yaml', inputs: [] }, [], {
+    assignments: [[]],
+    history: [{ origins: [], students: records, formerStudents: [], fileHashes: {} }],
+  })
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,5\nbob,5\ncem,5' })
+  const { output } = await runs.gradeFile(`letters: { A: 90, B: 80, F: 0 }\n${classFile}`)
+  expect(runs.column('letters-canvas.csv', 'Letter grade (9)').slice(1)).toEqual(['F', '89.00', 'A'])
+  expect(output).toMatch(/Bob \(bob\): 89 .*\n.*\n.*an earlier release's letter: clear it, and export/)
 })

@@ -134,7 +134,8 @@ describe("the term's files", () => {
 
   it.each([
     ['replace the grade and the letter that we wrote', ['54.00', '1.0'], ['30', 'C']],
-    ['keep an edited grade, with its letter', ['59', '1.0'], ['59', '1.0']],
+    ['keep an edited grade, and still update its letter', ['59', '1.0'], ['59', 'C']],
+    ['give no letter to a student who is excused on the platform', ['EX', ''], ['EX', '']],
     ['keep an edited letter', ['54', 'I'], ['30', 'I']],
   ])('%s', (_, cells, expected) => {
     const next = createRuns()

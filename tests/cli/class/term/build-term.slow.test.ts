@@ -18,7 +18,28 @@ it('lists only the percentage that fell when the scale changes', async () => {
   const result = await runs.gradeFile(talk(10))
   expect(runs.byId('grade')).toEqual({ ann: '85', bob: '95', cem: '70' })
   expect(changesIn(result)).toEqual(['cem: 80 → 70'])
-  expect(result.output.match(/went down.*/g)).toEqual(['went down from 8'])
+  expect(result.output.match(/went down.*/g)).toEqual(['went down from 16 of 20'])
+})
+
+it('states each score on the scale that it was given on, also when the run is repeated', async () => {
+  const runs = new ClassRuns('id\nann\nbob')
+  const withQuiz = (outOf: number): string => `${talk(outOf)}\n  quiz: { grades: quiz.csv, outOf: 10 }`
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,18\nbob,16', 'quiz.csv': 'id,grade\nann,10\nbob,10' })
+  await runs.gradeFile(withQuiz(20))
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,18\nbob,20' })
+  const result = await runs.gradeFile(withQuiz(25))
+  expect(changesIn(result)).toEqual(['ann: 95 → 86 (talk: 18 of 20 → 18 of 25)'])
+  for (const { output } of [result, await runs.gradeFile()])
+    expect(output.match(/went down.*/g)).toEqual(['went down from 18 of 20'])
+})
+
+it("counts the work in all of an assignment's downloads once", async () => {
+  const runs = new ClassRuns('id\nann\nbob\ncem')
+  const work = gossipWith('deliver')
+  writeFiles(runs.path(''), { 'first/ann/gossip.ts': work, 'first/bob/gossip.ts': work, 'late/cem/gossip.ts': work })
+  const week = 'week: { labs: 03-gossip, submissions: [first, late] }'
+  const { output } = await runs.gradeFile(`roster: roster.csv\nassignments:\n  ${week}`)
+  expect(output.match(/.*Found work.*/g)).toEqual(['week: Found work for 03-gossip (3 students).'])
 })
 
 it("replaces the points that Canvas exports for our letter, but not those for the instructor's", async () => {
