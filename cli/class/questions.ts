@@ -56,7 +56,7 @@ interface QuestionOptions {
   readonly term?: QuestionedTerm
 }
 
-type QuestionedTerm = Pick<BuiltTerm, 'settings' | 'assignments' | 'manualGrades' | 'kept'>
+type QuestionedTerm = Omit<BuiltTerm, 'renamed' | 'departed'>
 
 function otherLowGrades({ all, reviews }: ClassGrades): string[] {
   const reviewed = new Set(reviews.flatMap(({ student, grade }) => (grade === undefined ? [] : student.id)))

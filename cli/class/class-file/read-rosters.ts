@@ -33,9 +33,7 @@ export class ClassRosters {
     const former = earlier?.history.formerStudents.map(({ student }) => student).reverse() ?? []
     this.remembered = [...(earlier?.settings.roster ?? []), ...former]
     const roster = this.#read(file.roster, { columns: file.columns })
-    const identified = identifyStudents(earlier, roster.students, {
-      hasOtherLists: file.assignments.some(listsStudents),
-    })
+    const identified = identifyStudents(earlier, roster.students, file.assignments.some(listsStudents))
     const students = identified.map(({ handedIn: _handedIn, status: _status, extension, ...student }) =>
       extension !== undefined && 'by' in extension ? { ...student, extension } : student,
     )

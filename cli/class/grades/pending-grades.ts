@@ -1,7 +1,7 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { ClassSettings } from './class-settings.ts'
 import type { Student } from '../roster/student.ts'
-import type { LabSubmission } from '../submissions/lab-submission.ts'
+import type { LabSubmission, Owner } from '../submissions/lab-submission.ts'
 import type { CountedWork } from './counted-work.ts'
 import type { UploadOrder } from './upload-times.ts'
 import { latePolicyFor, type DeadlineSettings } from './lateness.ts'
@@ -9,7 +9,7 @@ import type { UnmatchedSubmission } from './ownership.ts'
 import { uploadOrderQuestion, statusQuestion } from './unclear-uploads.ts'
 import { formatNames } from '../../shared/format-names.ts'
 
-export const unidentifiedRemark = 'no grade yet: the instructor has to confirm a change to the roster'
+export const unidentifiedRemark = 'no grade yet: the instructor has to confirm a change to the roster or the uploads'
 
 /** Why a student has no grade yet. */
 export interface PendingGrade {
@@ -56,9 +56,10 @@ export function pendingGrade(work: readonly CountedWork[], inputs: StudentInputs
   return unclearLabs.length === 0 ? { question } : { question, unclearLabs }
 }
 
-/** Returns the IDs of the students whose identity is in question, and of their teammates. */
-export function listUnidentified(roster: readonly Student[] | null): string[] {
-  const unclear = roster?.filter(({ mightBe }) => mightBe !== undefined) ?? []
+/** Returns the IDs of the students whose identity or work is in question, and of their teammates. */
+export function listUnidentified(roster: readonly Student[] | null, disputed: readonly Owner[]): string[] {
+  const unclear =
+    roster?.filter(({ id, mightBe }) => mightBe !== undefined || disputed.some((owner) => owner.id === id)) ?? []
   const isAffected = (student: Student): boolean =>
     unclear.some((each) => each === student || (each.group !== '' && each.group === student.group))
   return roster?.filter(isAffected).map(({ id }) => id) ?? []

@@ -6,11 +6,6 @@ import { uploadName } from '../submissions/lab-submission.ts'
 import type { StoredTerm } from '../term/assignment.ts'
 import { haveSimilarNames, matchRosters } from './match-rosters.ts'
 
-export interface IdentifyOptions {
-  /** Whether anything besides the uploads refers to students, such as extensions or a file of grades. Default: false. */
-  readonly hasOtherLists?: boolean
-}
-
 /** The stored students whose identity is settled. */
 interface KnownStudents {
   /** Those of the last roster, and those that an open question is about. */
@@ -30,11 +25,13 @@ const maxCandidates = 5
 /**
  * Returns the roster with each student's `earlierRows`. A row that could be either a renamed student or a new one gets
  * `mightBe` instead, on every run until its `formerly` cell settles the question.
+ *
+ * @param hasOtherLists whether anything besides the uploads refers to students, such as extensions or a file of grades
  */
 export function identifyStudents(
   earlier: StoredTerm | undefined,
   roster: readonly Student[],
-  { hasOtherLists = false }: IdentifyOptions = {},
+  hasOtherLists = false,
 ): Student[] {
   const known = listKnownStudents(earlier)
   const { pairs, answered } = pairStudents(known, roster)
@@ -47,6 +44,7 @@ export function identifyStudents(
   const earlierRows = [...known.recent, ...known.departed].flatMap((student) => student.earlierRows ?? [])
   const generation = Math.max(0, ...earlierRows.map((each) => each.generation)) + 1
   const byRow = Map.groupBy(pairs.keys(), (student) => pairs.get(student))
+  const labels = new Set(roster.flatMap(labelsOf))
   return roster.map((row) => {
     const own = byRow.get(row) ?? []
     const involved = handovers.filter(({ from, to }) => to === row || own.includes(from)).map(({ from }) => from)
@@ -54,7 +52,7 @@ export function identifyStudents(
     const isUnclear = !answered.has(row) && involved.length + lookalikes.length > 0
     const past = isUnclear
       ? { mightBe: [...new Set([...own, ...involved, ...lookalikes])].slice(0, maxCandidates).map(toIdentity) }
-      : listEarlierRows(row, own, generation)
+      : listEarlierRows(row, own, generation, labels)
     return withPastOf({ ...past, ...(row.formerly && { formerly: row.formerly }) }, row)
   })
 }
@@ -147,9 +145,12 @@ interface Handover {
   readonly to: Student
 }
 
+/** Returns everything that another file can call the student. */
+function labelsOf({ id, email, name, also = [] }: Identity): string[] {
+  return [...[id, email, email.split('@')[0]!, ...also].map(foldCase), sortedName(name)].filter((label) => label !== '')
+}
+
 function findHandovers(known: readonly Student[], roster: readonly Student[], pairs: Pairs): Handover[] {
-  const labelsOf = ({ id, email, name }: Identity): string[] =>
-    [foldCase(id), foldCase(email), sortedName(name)].filter((label) => label !== '')
   const previous = new Map([...pairs].map(([before, after]) => [after, before]))
   const lacks = (student: Student | undefined, label: string): boolean =>
     student === undefined || !labelsOf(student).includes(label)
@@ -173,9 +174,11 @@ function findLookalikes(row: Student, { recent, departed }: KnownStudents, pairs
   ].filter((student) => !pairs.has(student))
 }
 
-function listEarlierRows(row: Student, stored: readonly Student[], generation: number): Pick<Student, 'earlierRows'> {
+/** @param labels those of the whole roster. A row that differs only in a login is kept if another student has that now. */
+function listEarlierRows(row: Student, stored: Student[], generation: number, labels: Set<string>): Partial<Student> {
   const all = stored.flatMap((student) => [{ ...toIdentity(student), generation }, ...(student.earlierRows ?? [])])
-  const distinct = new Map(all.map((identity) => [identityKey(identity), identity]))
-  distinct.delete(identityKey(row))
+  const hasPassed = (label: string): boolean => labels.has(label) && !labelsOf(row).includes(label)
+  const former = all.filter((each) => identityKey(each) !== identityKey(row) || labelsOf(each).some(hasPassed))
+  const distinct = new Map(former.map((identity) => [identityKey(identity), identity]))
   return distinct.size === 0 ? {} : { earlierRows: [...distinct.values()] }
 }

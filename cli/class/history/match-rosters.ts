@@ -14,10 +14,10 @@ interface Rule {
  */
 const rules: readonly Rule[] = [
   { keysOf: (student) => [identityKey(student)], check: () => true },
-  { keysOf: (student) => [`${student.id}\n${nameOf(student)}`], check: (a) => nameOf(a) !== '' },
+  { keysOf: ({ id, name }) => [`${id}\n${sortedName(name)}`], check: (a) => sortedName(a.name) !== '' },
   { keysOf: emailsOf, check: () => true },
-  { keysOf: identifiersOf, check: (a, b) => nameOf(a) !== '' && nameOf(a) === nameOf(b) },
-  { keysOf: (student) => [nameOf(student)], check: (a, b) => !areNamesakes(a, b) },
+  { keysOf: identifiersOf, check: (a, b) => sortedName(a.name) !== '' && sortedName(a.name) === sortedName(b.name) },
+  { keysOf: ({ name }) => [sortedName(name)], check: (a, b) => !areNamesakes(a, b) },
   { keysOf: ({ id }) => [id], check: haveSimilarNames },
   { keysOf: identifiersOf, check: haveSimilarNames },
 ]
@@ -59,10 +59,6 @@ function identifiersOf({ id, email, also = [], number = '' }: Student): string[]
 
 function emailsOf(student: Student): string[] {
   return identifiersOf(student).filter((text) => text.includes('@'))
-}
-
-function nameOf({ name }: Student): string {
-  return sortedName(name)
 }
 
 /** One changed identifier can be a correction, but a different ID and a different email mean a different person. */

@@ -35,12 +35,16 @@ export function recallWork(listed: readonly LabSubmission[], inputs: RecallInput
 
   const replaceable = stored.filter((work) => !isFromEarlierDownload(work))
   const reread = findRereadWork(replaceable, listed)
-  const isIntact = hasAllCode(listed, [...reread].filter(isListedCode))
-  // If a file still has its date, or no code is gone, it has passed to another student, who hasn't just copied it.
-  const hasMoved = (work: LabSubmission): boolean => {
-    const gained = listedByCode.get(codeKey(work))?.filter((copy) => copiesIn(storedByCode, copy).length === 0) ?? []
-    return gained.some(({ writtenAt }) => writtenAt === work.writtenAt || (isIntact && !work.isArchived))
-  }
+  const isNewToOwner = (work: LabSubmission): boolean => copiesIn(storedByCode, work).every((copy) => copy.isDisputed)
+  const acquired = listed.filter((work) => !work.missing && storedByCode.has(codeKey(work)) && isNewToOwner(work))
+  // Students can submit the same code, so only a date that no other upload had shows that it's the same file.
+  const hasMoved = (work: LabSubmission): boolean =>
+    acquired.some((copy) => haveSameDate(copy, work) && codeKey(copy) === codeKey(work)) &&
+    stored.every((other) => !haveSameDate(other, work) || haveSameOwner(other, work))
+  // Misnamed uploads look just like resubmissions of each other's code.
+  const isSwapped = (work: LabSubmission): boolean =>
+    acquired.some((each) => each.lab === work.lab && haveSameOwner(each, work)) &&
+    acquired.map(codeKey).includes(codeKey(work))
   const isReplaced = (work: LabSubmission): boolean => {
     const copies = copiesIn(listedByCode, work)
     if (copies.length > 0) return !isFromEarlierDownload(work) && copies.some((copy) => isSameUpload(copy, work))
@@ -49,15 +53,27 @@ export function recallWork(listed: readonly LabSubmission[], inputs: RecallInput
     const isEmpty = work.missing !== undefined && work.challenge === undefined
     return reread.has(work) && (isUnmatched || isEmpty || hasMoved(work))
   }
+  // The roster is the last download's, and its time is that of a student's newest upload there.
+  const findRosterTimes = (work: LabSubmission): number[] => {
+    if (!reread.has(work) || work.download !== listed.at(-1)?.download || work.handedInAt !== undefined) return []
+    const isOwn = (other: LabSubmission): boolean => other.download === work.download && haveSameOwner(other, work)
+    const storedTimes = new Set(stored.filter(isOwn).flatMap(({ firstSubmitted }) => firstSubmitted?.at ?? []))
+    return listed.some(isOwn) || storedTimes.size > 1 ? [] : findOwners(work).flatMap(({ handedIn }) => handedIn ?? [])
+  }
+  const archive = (work: LabSubmission): LabSubmission => {
+    const isUnanswered = findOwners(work).some(({ submission }) => submission === '')
+    const isDisputed = isUnanswered && (work.isDisputed === true || (reread.has(work) && isSwapped(work)))
+    const at = Math.max(...findRosterTimes(work))
+    return { ...work, isArchived: true, isDisputed, ...(at > -Infinity && { firstSubmitted: { at, from: 'roster' } }) }
+  }
   const replaced = new Set(stored.filter((work) => isUnlisted(work) || isReplaced(work)))
-  const archived = stored.filter((work) => !replaced.has(work)).map((work) => ({ ...work, isArchived: true as const }))
   const current = listed.map((work) => {
     const own = copiesIn(storedByCode, work)
     const moved = storedByCode.get(codeKey(work))?.filter((copy) => !isTimed(copy) && replaced.has(copy)) ?? []
     const isGone = (copy: LabSubmission): boolean => copiesIn(listedByCode, copy).length === 0
     return withFirstTime(work, copiesIn(listedByCode, work), own.length > 0 ? own : moved.filter(isGone))
   })
-  return [...archived, ...current]
+  return [...stored.filter((work) => !replaced.has(work)).map(archive), ...current]
 }
 
 /** Whether two copies of a lab's code came with the same code for the other labs. If not, the student submitted twice. */
@@ -67,19 +83,14 @@ export function isSameUpload({ upload: a = {} }: LabSubmission, { upload: b = {}
 
 /** Returns the stored work whose download is still listed, which we recognize by its path or by some of its code. */
 function findRereadWork(stored: readonly LabSubmission[], listed: readonly LabSubmission[]): Set<LabSubmission> {
-  const code = new Set(listed.filter(isListedCode).map(codeKey))
+  const code = new Set(listed.filter(({ missing }) => missing === undefined).map(codeKey))
   const found = [...listed, ...stored.filter((work) => code.has(codeKey(work)))]
   const downloads = new Set(found.map(({ download }) => download))
   return new Set(stored.filter(({ download }) => downloads.has(download)))
 }
 
-function isListedCode({ missing, isArchived }: LabSubmission): boolean {
-  return missing === undefined && !isArchived
-}
-
-function hasAllCode(listed: readonly LabSubmission[], stored: readonly LabSubmission[]): boolean {
-  const byCode = Map.groupBy(listed, codeKey)
-  return [...Map.groupBy(stored, codeKey)].every(([code, copies]) => copies.length <= (byCode.get(code)?.length ?? 0))
+function haveSameDate({ writtenAt, handedInAt: date = writtenAt }: LabSubmission, other: LabSubmission): boolean {
+  return date !== undefined && date === (other.handedInAt ?? other.writtenAt)
 }
 
 /**

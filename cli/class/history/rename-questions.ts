@@ -1,12 +1,28 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import { displayName, type Identity, type Student } from '../roster/student.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
+import { countedLabSubmissions } from '../term/lab-grades.ts'
 import type { ScoredAssignment } from '../term/scored-assignment.ts'
 
-/** Returns lines that ask about each student and assignment that could be either renamed or new. */
-export function renameQuestions(term: Pick<StoredTerm, 'settings' | 'assignments'>): string[] {
+/** Returns lines that ask about each student, assignment, and upload that could be either renamed or new. */
+export function renameQuestions(term: StoredTerm): string[] {
   const roster = term.settings.roster ?? []
-  return [...studentQuestions(roster), ...holdQuestions(roster), ...scoredAssignments(term).flatMap(assignmentQuestion)]
+  const assignments = scoredAssignments(term).flatMap(assignmentQuestion)
+  return [...studentQuestions(roster), ...holdQuestions(roster), ...assignments, ...swapQuestions(term)]
+}
+
+function swapQuestions(term: StoredTerm): string[] {
+  const disputed = countedLabSubmissions(term).filter(({ isDisputed }) => isDisputed)
+  const items = disputed.flatMap(({ lab, owners = [] }) =>
+    owners.map((each) => `  ${lab}: ${safeLine(displayName(each), 150)}`),
+  )
+  if (items.length === 0) return []
+  return [
+    "These students' uploads now have each other's earlier code, so they and their groups have no grades:",
+    ...new Set(items),
+    'If the earlier uploads were misnamed, run "npx peerlab class withdraw <student> <lab>" for each one, and grade again.',
+    'If they resubmitted, put the name of each one\'s upload in the roster\'s "submission" column, and the best version counts.',
+  ]
 }
 
 function holdQuestions(roster: readonly Student[]): string[] {

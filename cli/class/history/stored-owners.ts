@@ -16,7 +16,8 @@ export function withStoredOwners(
   const findOwners = ownerFinder(roster)
   const storedByName = Map.groupBy(stored, uploadName)
   const correct = (name: string, all: readonly LabSubmission[]): Partial<LabSubmission> => {
-    const own = all.some(isWork) ? all.filter(isWork) : all
+    const found = all.filter(({ missing }) => missing === undefined)
+    const own = found.length > 0 ? found : all
     const copies = storedByName.get(name)?.filter(({ lab }) => own.some((each) => each.lab === lab)) ?? []
     const { owners: before = [] } = copies.at(-1) ?? {}
     const followed = findOwners({ owners: before })
@@ -25,7 +26,7 @@ export function withStoredOwners(
     // The roster's "submission" column takes precedence, even when the instructor clears or changes a cell.
     if ([...matched, ...before, ...followed].some(({ submission }) => submission !== '')) return {}
     if (matched.length === 0) return { owners: before }
-    if (!hasChangedHands({ before, followed, matched })) return {}
+    if (!hasChangedHands(before, followed, matched)) return {}
     const isStored = own.some((each) => copies.some((copy) => codeKey(copy) === codeKey(each)))
     return isStored ? { owners: before } : { submission: `${name} from ${displayName(matched[0]!)}` }
   }
@@ -33,21 +34,8 @@ export function withStoredOwners(
   return work.map((each) => ({ ...each, ...corrections.get(uploadName(each)) }))
 }
 
-function isWork({ missing }: LabSubmission): boolean {
-  return missing === undefined
-}
-
-interface Claimants {
-  /** The upload's stored owners. */
-  readonly before: readonly Owner[]
-  /** Their rows in the roster. */
-  readonly followed: readonly Student[]
-  /** The students that the upload's name matches now. */
-  readonly matched: readonly Student[]
-}
-
 /** Without a rename or a reused ID, a different match is a correction, as when the right student joins the roster. */
-function hasChangedHands({ before, followed, matched }: Claimants): boolean {
+function hasChangedHands(before: readonly Owner[], followed: Student[], matched: Student[]): boolean {
   if (before.length === 0 || matched.some((student) => followed.includes(student))) return false
   const isRenamed = ({ earlierRows, mightBe }: Student): boolean => (earlierRows ?? mightBe) !== undefined
   if (followed.length > 0) return followed.some(isRenamed)

@@ -61,6 +61,8 @@ export interface LabSubmission {
   readonly upload?: { readonly [lab: string]: string }
   /** Set if it comes from the database, because none of the run's downloads has it. */
   readonly isArchived?: true
+  /** Set on stored work that may have been filed under the wrong student, who gets no grade until that's settled. */
+  readonly isDisputed?: boolean
   /** Set on an earlier version, whose own `submission` has a suffix. It names the submission that it's a version of. */
   readonly supersededBy?: string
   /** The key of its result in the database. */

@@ -65,7 +65,8 @@ export function gradeAssignments(
 
 /** A grade that's missing in one assignment would move the student's late days, so all their labs have to wait. */
 export function findUnidentified(term: StoredTerm): string[] {
-  return [term, ...activeAssignments(term)].flatMap(({ settings }) => listUnidentified(settings.roster))
+  const disputed = countedLabSubmissions(term).flatMap(({ isDisputed, owners = [] }) => (isDisputed ? owners : []))
+  return [term, ...activeAssignments(term)].flatMap(({ settings }) => listUnidentified(settings.roster, disputed))
 }
 
 function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAssignment, GradeInputs> {

@@ -7,6 +7,7 @@ import { parse } from 'csv-parse/sync'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { setManualGrade } from '../../../cli/class/set-grade.ts'
+import { withdraw } from '../../../cli/class/withdraw.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { CliError } from '../../../cli/shared/failure.ts'
 import { captureOutput, keywordGrader, writeFiles } from './class.ts'
@@ -73,6 +74,10 @@ async function gradeUntilSettled(
       .map(([key, value]) => `${key} is "${value}" instead of "${expected[key]}"`)
     assert.deepEqual(wrong, [], `${wrong.join('\n')}\n${output}`)
     if (exitCode === 0) return
+    if (exitCode === 1 && edited.withdrawSwapped(output)) {
+      step--
+      continue
+    }
     asked.push(...(output.match(/^\S+(?=: Peerlab can't tell|: The answers in)/gm) ?? []))
     assert(exitCode === 1 && output.includes('formerly') && step < maxSteps, `Exit ${exitCode}:\n${output}`)
   }
@@ -156,6 +161,15 @@ class ClassDirectory {
     const request = { student: students[student].id, lab, points: `${(tenths * max) / 10}`, why: 'appeal' }
     setManualGrade(captureOutput().context, { ...request, out: this.at(this.names.results) }, now)
     manualGrades.set(`${i} ${student}`, { assignment: i, student, tenths })
+  }
+
+  /** Answers the questions about swapped uploads, and returns whether there were any. */
+  withdrawSwapped(output: string): boolean {
+    const [, lab, student] = /each other's earlier code.*\n +(\S+): .*\((\w+)\)/.exec(output) ?? []
+    if (student === undefined) return false
+    withdraw(captureOutput().context, { student, lab, out: this.at(this.names.results) })
+    this.#model.restoreUploads(labs.findIndex(({ id }) => id === lab))
+    return true
   }
 
   /** Writes the files, and grades them with a fake grader. */

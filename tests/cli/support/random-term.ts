@@ -130,6 +130,14 @@ export class TermModel {
     for (const assignment of assignments) assignment.known = []
   }
 
+  /** Withdrawn work takes its stored time and owner with it, so the files have to give them again. */
+  restoreUploads(assignment: number): void {
+    const { files, hasSwappedUploads } = this.assignments[assignment]
+    if (!hasSwappedUploads) throw new Error('Peerlab asked about uploads that were never swapped.')
+    for (const row of files.flat().filter(({ student }) => !this.students[student].isRemoved))
+      Object.assign(row, { upload: undefined, isCopied: false, isRemoved: false })
+  }
+
   apply({ what, field, other, ...values }): void {
     const assignment = this.assignments[values.assignment]
     const student = this.students[values.student]
@@ -177,6 +185,7 @@ export class TermModel {
         const rows = [row, assignment.files[0][next]]
         for (const key of ['result', 'author', 'hoursLate', 'isCopied', 'isDateStored']) swap(rows[0], rows[1], key)
         for (const each of rows) Object.assign(each, { upload: undefined, isRemoved: false, isTimeStored: false })
+        assignment.hasSwappedUploads = true
         this.updateReferences([assignment])
         break
       }

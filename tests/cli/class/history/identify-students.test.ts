@@ -25,7 +25,7 @@ function follow(rosters: string[], { hasOtherLists = true, uploads = [] } = {}) 
   }
   for (const rows of later) {
     const settings = settingsOf({
-      roster: identifyStudents(stored, rows, hasOtherLists ? { hasOtherLists } : undefined),
+      roster: identifyStudents(stored, rows, hasOtherLists),
     })
     const { students, formerStudents, ...moved } = moveRecords(stored, settings)
     stored = { ...stored, ...moved, settings, history: { ...stored.history, students, formerStudents } }

@@ -26,7 +26,7 @@ function recall(stored, listed, isFromEarlierDownload = () => false): string[] {
 it.each([
   ['a corrected time', ['ann x 1'], ['ann x 5']],
   ['a corrected time in a renamed download', ['ann x 1'], [version('ann-2 x 5', { download: 'moved' })]],
-  ['swapped uploads', ['ann x 1', 'bob y 2'], ['ann y 3', 'bob x 4']],
+  ['swapped uploads', ['ann x 1', 'bob y 2'], ['ann y 2', 'bob x 1']],
   ['an upload that was misnamed', ['ann x 1', 'ann-2 y 2', 'bob z 3'], ['ann x 1', 'bob z 3', 'bob-2 y 2']],
   ['an unmatched upload that was deleted', ['ann x 1', 'eve y 2'], ['ann x 1']],
 ])('takes %s from the files', (_, stored, listed) => {
@@ -63,6 +63,33 @@ it.each([
   ],
 ])('keeps %s', (_, stored, listed, expected) => {
   expect(recall(stored, listed)).toEqual(expected)
+})
+
+const undated = (text: string) => version(text, { writtenAt: undefined })
+
+it.each([
+  ['the files have no dates', [undated('ann x 1'), undated('bob y 2')], undated('bob x 5')],
+  ['all files have the same date', ['ann x 1', 'bob y 1'], version('bob x 5', { writtenAt: '1' })],
+])('keeps work that has gone when another student submits its code, and %s', (_, stored, copy) => {
+  expect(recall(stored, [copy])).toEqual(['ann x 1', expect.stringMatching(/^bob y/), 'bob x 5'])
+})
+
+it.each([{}, { isArchived: true }])('disputes stored work with %j if it was swapped and has new dates', (fields) => {
+  const stored = ['ann x 1', 'bob y 2'].map((text) => version(text, fields))
+  const all = recallWork([version('ann y 3'), version('bob x 4')], { stored, roster })
+  expect(all.filter(({ isDisputed }) => isDisputed)).toMatchObject(stored)
+})
+
+it.each([
+  ['her only upload has gone', [version('ann x 5')], ['bob z 1'], [3]],
+  ['she has a newer upload', [version('ann x 5')], ['ann y 3'], [5]],
+  ['she had two versions', [version('ann x 1'), version('ann y 5')], ['bob z 1'], [1, 5]],
+  ['her upload was in another download', [version('ann x 5', { download: 'old' })], ['bob z 1'], [5]],
+  ['the platform dated her upload', [version('ann x 5', { handedInAt: '5' })], ['bob z 1'], [5]],
+])("applies the roster's time only to work that it must be about, when %s", (_, stored, listed, times) => {
+  const work = listed.map((text) => version(text))
+  const all = recallWork(work, { stored, roster: [{ ...roster[0], handedIn: 3 }, roster[1]] })
+  expect(all.filter(({ isArchived }) => isArchived).map(({ firstSubmitted }) => firstSubmitted.at)).toEqual(times)
 })
 
 it("doesn't date one download's copy with a time that the other's roster has corrected", () => {

@@ -1,4 +1,5 @@
 /** Covers what the random terms don't compare: the messages, and the instructor's own entries on the platform. */
+import { utimesSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
@@ -79,4 +80,57 @@ it('lists the places that still use two swapped IDs, and takes them as they are 
     talk: { 1: '50', 2: '100' },
     week: { 1: '15', 2: '10' },
   })
+})
+
+it('asks when two students swap logins that other files use, and leaves their uploads with them', async () => {
+  const runs = new ClassRuns('id,name,login\n1,Ann Ash,s1\n2,Bob Birch,s2')
+  writeFiles(runs.path(''), {
+    'week/s1/gossip.ts': gossipWith('deliver'),
+    'week/s2/gossip.ts': gossipWith('spread'),
+    'talks.csv': 'id,grade\ns1,10\ns2,20',
+  })
+  await runs.gradeFile(`${talk(20)}\n  week: { labs: 03-gossip, submissions: week }`)
+  const before = { talk: runs.byId('talk'), week: runs.byId('week') }
+  for (const [ann, bob] of [
+    ['', ''],
+    ['1', '2'],
+  ]) {
+    runs.setRoster(`id,name,login,formerly\n1,Ann Ash,s2,${ann}\n2,Bob Birch,s1,${bob}`)
+    const { exitCode } = await runs.gradeFile()
+    expect({ exitCode, grades: runs.byId('grade') }).toEqual({ exitCode: 1, grades: { 1: '', 2: '' } })
+  }
+  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\ns2,10\ns1,20' })
+  for (const _run of ['answered', 'repeated']) {
+    expect(await runs.gradeFile()).toMatchObject({ exitCode: 0 })
+    expect({ talk: runs.byId('talk'), week: runs.byId('week') }).toEqual(before)
+  }
+})
+
+it("asks until it knows that two students resubmitted each other's code, and then counts their best versions", async () => {
+  const runs = new ClassRuns('id\nann\nbob')
+  const submit = (day: number, tasks: Record<string, string>): void => {
+    for (const [id, task] of Object.entries(tasks)) {
+      const date = new Date(Date.UTC(2026, 10, day))
+      writeFiles(runs.path('week'), { [`${id}/gossip.ts`]: gossipWith(task) })
+      utimesSync(runs.path(`week/${id}/gossip.ts`), date, date)
+    }
+  }
+  submit(1, { ann: 'deliver', bob: 'spread' })
+  await runs.gradeFile(`roster: roster.csv
+late: { rate: 50%/day }
+assignments:
+  week: { labs: 03-gossip, due: 2026-11-02, submissions: week, anyway: true }`)
+  submit(9, { ann: 'spread', bob: 'deliver' })
+  for (const _run of ['first', 'repeated']) {
+    const { exitCode, output } = await runs.gradeFile()
+    expect({ exitCode, grades: runs.byId('grade') }).toEqual({ exitCode: 1, grades: { ann: '', bob: '' } })
+    expect(output).toContain(
+      'earlier code, so they and their groups have no grades:\n  03-gossip: ann\n  03-gossip: bob\n',
+    )
+  }
+  for (const roster of ['id,submission\nann,ann\nbob,bob', 'id\nann\nbob']) {
+    runs.setRoster(roster)
+    const { exitCode } = await runs.gradeFile()
+    expect({ exitCode, grades: runs.byId('week') }).toEqual({ exitCode: 0, grades: { ann: '10', bob: '15' } })
+  }
 })
