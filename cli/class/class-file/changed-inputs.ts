@@ -36,7 +36,8 @@ const nouns: { readonly [field in Field]-?: string } = {
  */
 export function findChangedInputs(reading: Reading, id: string, before: Identity | undefined, file: string): string[] {
   const { entry, assignment, rosters = [], scores, isUnclear } = reading
-  const stored = (before && assignment.heldInputs?.[identityKey(before)]) ?? {}
+  const held = before && assignment.heldInputs?.[identityKey(before)]
+  const stored = held ?? {}
   const rows = rosters.map((roster) => roster.find((student) => student.id === id)!)
   const current: AssignmentInputs = {
     ...(rows.length > 0 && rowInputs(rows.at(-1)!)),
@@ -45,7 +46,7 @@ export function findChangedInputs(reading: Reading, id: string, before: Identity
   }
   const hasChanged = (field: Field): boolean =>
     !isDeepStrictEqual(current[field], stored[field]) ||
-    (field === 'points' && isUnclear === true) ||
+    (field === 'points' && (isUnclear === true || (scores !== undefined && before !== undefined && !held))) ||
     // We only store the last download's times, so we can't vouch for any other.
     (field === 'handedIn' && rows.some(({ handedIn }) => handedIn !== undefined && handedIn !== stored.handedIn))
   return (Object.keys(nouns) as Field[]).filter(hasChanged).flatMap((field) => {

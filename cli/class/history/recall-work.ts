@@ -41,9 +41,9 @@ export function recallWork(listed: readonly LabSubmission[], inputs: RecallInput
   const hasMoved = (work: LabSubmission): boolean =>
     acquired.some((copy) => haveSameDate(copy, work) && codeKey(copy) === codeKey(work)) &&
     stored.every((other) => !haveSameDate(other, work) || haveSameOwner(other, work))
-  // Misnamed uploads look just like resubmissions of each other's code.
+  // Misnamed uploads look just like resubmissions of each other's code. An owner who is in question may have any upload.
   const isSwapped = (work: LabSubmission): boolean =>
-    acquired.some((each) => each.lab === work.lab && haveSameOwner(each, work)) &&
+    acquired.some((each) => each.lab === work.lab && (haveSameOwner(each, work) || findOwners(work).length === 0)) &&
     acquired.map(codeKey).includes(codeKey(work))
   const isReplaced = (work: LabSubmission): boolean => {
     const copies = copiesIn(listedByCode, work)
@@ -61,7 +61,7 @@ export function recallWork(listed: readonly LabSubmission[], inputs: RecallInput
     return listed.some(isOwn) || storedTimes.size > 1 ? [] : findOwners(work).flatMap(({ handedIn }) => handedIn ?? [])
   }
   const archive = (work: LabSubmission): LabSubmission => {
-    const isUnanswered = findOwners(work).some(({ submission }) => submission === '')
+    const isUnanswered = roster.length > 0 && findOwners(work).every(({ submission }) => submission === '')
     const isDisputed = isUnanswered && (work.isDisputed === true || (reread.has(work) && isSwapped(work)))
     const at = Math.max(...findRosterTimes(work))
     return { ...work, isArchived: true, isDisputed, ...(at > -Infinity && { firstSubmitted: { at, from: 'roster' } }) }
