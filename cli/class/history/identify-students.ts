@@ -51,7 +51,7 @@ export function identifyStudents(
     const lookalikes = own.length === 0 ? findLookalikes(row, known, pairs) : []
     const isUnclear = !answered.has(row) && involved.length + lookalikes.length > 0
     const past = isUnclear
-      ? { mightBe: [...new Set([...own, ...involved, ...lookalikes])].slice(0, maxCandidates).map(toIdentity) }
+      ? { mightBe: [...new Set([...own, ...involved, ...lookalikes])].slice(0, maxCandidates).map(toCandidate) }
       : listEarlierRows(row, own, generation, labels)
     return withPastOf({ ...past, ...(row.formerly && { formerly: row.formerly }) }, row)
   })
@@ -83,11 +83,16 @@ export function holdHandovers(
     const { earlierRows: _earlierRows, ...rest } = row
     return {
       ...rest,
-      mightBe: [...new Set([...own, ...involved])].map(toIdentity),
+      mightBe: [...new Set([...own, ...involved])].map(toCandidate),
       hold: { ...(before && { formerId: before.id }), changes: isConfirmed ? [] : findChanges(row, before) },
     }
   })
   return held.some(({ hold }) => hold !== undefined && hold.changes.length > 0) ? held : roster
+}
+
+/** Keeps the earlier rows, so that a file which still uses one isn't credited to a student who had it before that. */
+function toCandidate(student: Student): Identity & Pick<Student, 'earlierRows'> {
+  return { ...toIdentity(student), ...(student.earlierRows && { earlierRows: student.earlierRows }) }
 }
 
 function listKnownStudents(earlier: StoredTerm | undefined): KnownStudents {

@@ -17,11 +17,13 @@ type Cell = CsvValue | VerbatimCell
  * Returns the CSV file for the platform to import. Every cell that we don't write keeps the value that it had.
  *
  * @param exports what earlier runs wrote, keyed by student ID
+ * @param original the sheet as the platform exported it, if `sheet` has our interpretation of its entries
  */
 export function fillSheet(
   sheet: ImportSheet,
   grades: readonly StudentGrade[],
   exports?: ReadonlyMap<string, ExportRecord>,
+  original = sheet,
 ): string {
   const { header, comments } = sheet
   const { lastColumn, maxPointsLabel, quotesEveryCell = false } = formatOf(sheet)
@@ -35,7 +37,8 @@ export function fillSheet(
     // row.
     if (studentCells === undefined || (sheet.entries === undefined && !ownGrades.some(({ isWritten }) => isWritten)))
       return []
-    const filled = ownGrades.map(({ entry, grade, isWritten }): Cell => (isWritten ? grade : { kept: entry }))
+    const kept = gradeCells(original, studentGrade).map(({ entry }) => ({ kept: entry }))
+    const filled = ownGrades.map(({ grade, isWritten }, i): Cell => (isWritten ? grade : kept[i]))
     const comment = comments === undefined ? [] : [{ kept: feedbackComment(sheet, studentGrade, exported) }]
     return [[...studentCells, ...filled, ...comment, ...(lastColumn ? [lastColumn.value] : [])]]
   })

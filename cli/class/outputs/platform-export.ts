@@ -43,6 +43,8 @@ interface ImportFile {
   readonly stem?: string
   /** Ends the note about the grades that we keep. Default: how to replace one. */
   readonly advice?: string
+  /** See {@link fillSheet}. */
+  readonly original?: ImportSheet
 }
 
 /** Fills in the platform's gradebooks, and keeps track of the cells that we've written. */
@@ -138,7 +140,8 @@ export class PlatformExport {
     })
     const lettersSheet = withOurLetters(sheet, [...scales, term.rules.letters], this.#records)
     const fix = "If you didn't enter one, it may be an earlier release's letter: clear it, and export the roster again."
-    this.#write(lettersSheet, letters, { title: 'Letter grade', stem: 'letters', advice: `${advice} ${fix}` })
+    const file = { title: 'Letter grade', stem: 'letters', advice: `${advice} ${fix}`, original: sheet }
+    this.#write(lettersSheet, letters, file)
   }
 
   /** Returns what we had exported to the sheet's cells before this run, by student ID. */
@@ -156,7 +159,8 @@ export class PlatformExport {
       records.set(id, record)
     }
     const file = `${stem}-${sheet.platform}.csv`
-    this.files.set(directory === undefined ? file : `${directory}/${file}`, fillSheet(sheet, grades, records))
+    const text = fillSheet(sheet, grades, records, options.original)
+    this.files.set(directory === undefined ? file : `${directory}/${file}`, text)
     const changes = [
       ...platformChanges(sheet, grades, records, { file, advice }),
       ...leftoverGrades(sheet, grades, records),

@@ -36,11 +36,15 @@ export function formerRows({ formerly, earlierRows = [] }: Student): Student[] {
 
 /** Returns the students who were the last to have this ID, email address, login, or full name. */
 export function formerlyKnownAs(text: string, students: readonly Student[]): Student[] {
-  const found = students.filter((student) =>
-    [...formerRows(student), ...(student.mightBe ?? [])].some((identity) => isKnownAs(identity, text)),
-  )
-  const generationOf = ({ earlierRows }: Student): number =>
-    earlierRows?.find((row) => isKnownAs(row, text))?.generation ?? Infinity
+  const generationOf = (student: Student): number => {
+    const { earlierRows = [], mightBe = [] } = student
+    const matches = (identity: Identity): boolean => isKnownAs(identity, text)
+    if (mightBe.some(matches)) return Infinity
+    const rows = [...earlierRows, ...mightBe.flatMap((candidate) => candidate.earlierRows ?? [])].filter(matches)
+    if (rows.length > 0) return Math.max(...rows.map(({ generation }) => generation))
+    return formerRows(student).some(matches) ? Infinity : -Infinity
+  }
+  const found = students.filter((student) => generationOf(student) > -Infinity)
   const latest = Math.max(...found.map(generationOf))
   return found.filter((student) => generationOf(student) === latest)
 }

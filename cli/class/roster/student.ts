@@ -33,7 +33,7 @@ export interface Student {
   /** How earlier rosters identified the student, latest first. */
   readonly earlierRows?: readonly EarlierRow[]
   /** The students of an earlier roster that this one might be. While it's set, the student gets no grades. */
-  readonly mightBe?: readonly Identity[]
+  readonly mightBe?: readonly (Identity & Pick<Student, 'earlierRows'>)[]
   /** Set along with `mightBe` if we know who the student is, but other files may still confuse them with another. */
   readonly hold?: Hold
 }

@@ -91,9 +91,6 @@ class Canvas {
     cells: [],
   }))
 
-  /** The letters that the letter column's points stand for. */
-  readonly letters: string[] = []
-
   /** Canvas keeps a letter as the points at the top of its range. */
   importFiles(uploads, letters): void {
     const bounds = Object.values(letters) as number[]
@@ -103,10 +100,7 @@ class Canvas {
       if (!this.columns.some(isNamed))
         this.columns.push({ header: `${header} (${this.columns.length + 1})`, max, cells: [] })
       const column = this.columns.find(isNamed)
-      for (const [i, cell] of cells.entries()) {
-        if (cell) column.cells[i] = Number(points[cell] ?? cell).toFixed(2)
-        if (cell in points) this.letters[i] = cell
-      }
+      for (const [i, cell] of cells.entries()) if (cell) column.cells[i] = Number(points[cell] ?? cell).toFixed(2)
     }
   }
 }
@@ -232,8 +226,7 @@ class ClassDirectory {
         const isExpected = cell !== '' && Math.abs(Number(cell) - (parseFloat(expected[key]) * max) / 100) < 0.00501
         const value = /\d/.test(cell) ? `${Number(((100 * Number(cell)) / max).toFixed(2))}` : cell
         const entry = this.#canvas?.columns.find((column) => column.header === header)?.cells[i]
-        const isRepeated = cell === entry || (cell === this.#canvas?.letters[i] && cell !== expected[key])
-        grades[key] = isExpected ? expected[key] : isRepeated ? '' : value
+        grades[key] = isExpected ? expected[key] : cell === entry ? '' : value
       }
     }
     return grades

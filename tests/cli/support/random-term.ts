@@ -70,6 +70,8 @@ export const randomTerm = fc.record({
   rounds: fc.array(round, { minLength: 2, maxLength: 3 }),
 })
 
+const rowOf = ({ id, name, email }): string => [id, name, email].join()
+
 /** What the instructor means the class to be. Students and assignments keep their positions through every edit. */
 export class TermModel {
   students = ['Ann Ash', 'Bob Birch', 'Cem Cedar'].map((name, i) => ({
@@ -84,6 +86,8 @@ export class TermModel {
   /** The students and the assignments' names in the last run that listed them and had no questions. */
   settled
   readonly #firstStudents = structuredClone(this.students)
+  /** The position of the student that each settled row has stood for. */
+  readonly #rowOwners = new Map()
   #names = 0
   #hasSwapped = false
   #canSwap = true
@@ -117,6 +121,7 @@ export class TermModel {
 
   settle(): void {
     this.#canSwap = true
+    for (const [i, student] of this.students.entries()) this.#rowOwners.set(rowOf(student), i)
     for (const [i, student] of this.students.entries())
       if (!student.isRemoved) this.settled.students[i] = { ...student }
     for (const [i, { name, isRemoved, hasTimes, files }] of this.assignments.entries()) {
@@ -172,6 +177,9 @@ export class TermModel {
       case 'swap students':
         // After enough swaps at once, the roster would look unchanged.
         if (this.#canSwap) swap(student, this.students[next], field)
+        // Nor can an exam sheet tell two students apart once one of them has the other's whole earlier row.
+        if (this.#canSwap && this.students.some((each, i) => (this.#rowOwners.get(rowOf(each)) ?? i) !== i))
+          swap(student, this.students[next], field)
         this.#canSwap = false
         this.#hasSwapped = true
         break

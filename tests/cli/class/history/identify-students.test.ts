@@ -137,6 +137,16 @@ describe('former identities', () => {
     expect(formerlyKnownAs('1', roster).map(({ name }) => name)).toEqual(['Bob Birch'])
   })
 
+  it('still stand for that student while their identity is in question', () => {
+    const swappedAddresses = ['1,Ann Ash,a@x; 2,Bob Birch,b@x', '1,Ann Ash,b@x,1; 2,Bob Birch,a@x,2']
+    const { roster } = follow([
+      ...swappedAddresses,
+      '1,Ann Ash,c@x; 2,Bob Birch,d@x',
+      '1,Cem Cedar,e@x; 2,Bob Birch,d@x',
+    ]).settings
+    expect(formerlyKnownAs('b@x', roster).map(({ id }) => id)).toEqual(['1'])
+  })
+
   it('go back to the first roster, and leave out the current one', () => {
     const [ann] = follow(['1,Ann Ash', '1,Ann Elm', '7,Ann Elm', '1,Ann Elm']).settings.roster
     expect(formerRows(ann).map(({ id, name }) => `${id} ${name}`)).toEqual(['7 Ann Elm', '1 Ann Ash'])
