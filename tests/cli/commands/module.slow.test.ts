@@ -194,7 +194,7 @@ describe('module check', () => {
     fakeGrader()
     const context = terminal()
     await showCourseCheck(context)
-    expect(context.captured.out).toEqual(expect.stringMatching(/^00-hello\n(?:✓ .*\n){17}17 passed, 0 failed\n$/))
+    expect(context.captured.out).toEqual(expect.stringMatching(/^00-hello\n(?:✓ .*\n){18}18 passed, 0 failed\n$/))
     expect(process.exitCode).toBeUndefined()
   })
 })
