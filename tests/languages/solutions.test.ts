@@ -7,6 +7,7 @@ import { Grader } from '../../cli/grading/grader.ts'
 import { foldersOf } from '../../cli/grading/lab/lab-folders.ts'
 import { writeFiles } from '../../cli/grading/languages/compiler.ts'
 import { compiledStarter, workFileOf } from '../../cli/grading/languages/index.ts'
+import { isRelease } from '../support/sample.ts'
 import { build, compiledLanguages, labs, scratchDir, solutionOf } from './support.ts'
 
 const grader = new Grader({ concurrency: 1 })
@@ -35,7 +36,10 @@ describe.each(labs)('$id', (manifest) => {
     return run.session.simulation.fingerprint
   }
 
-  test.each(compiledLanguages)('the %s solution passes every task', async (language) => {
+  // The fingerprints below show that the other labs' solutions behave like the TypeScript ones.
+  const isGraded = isRelease || ['00-hello', '03-gossip'].includes(id)
+
+  test.runIf(isGraded).each(compiledLanguages)('the %s solution passes every task', async (language) => {
     const { tasks, score, max } = await grader.grade(manifest, { folder: join(solution, language) })
     expect(tasks.filter(({ status }) => status !== 'passed')).toEqual([])
     expect([score, max]).toEqual(manifest.graded ? [100, 100] : [0, 0])

@@ -1,12 +1,16 @@
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 
-/** `npm run test:languages`. These tests need Rust and Go, and they fail instead of skipping if either is missing. */
-export default defineConfig({
+/**
+ * `npm run test:languages`. These tests need Rust and Go, and they fail instead of skipping if either is missing.
+ * `--mode sample` leaves out the SDKs' linters and unit tests, and grades fewer solutions.
+ */
+export default defineConfig(({ mode }) => ({
   test: {
     name: 'languages',
     root: join(import.meta.dirname, '..', '..'),
     include: ['tests/languages/*.test.ts'],
+    ...(mode === 'sample' ? { exclude: ['**/projects.test.ts'] } : { provide: { isRelease: true } }),
     globalSetup: ['tests/support/starter-workspace.ts'],
     setupFiles: [
       'tests/support/isolate-user-state.ts',
@@ -20,4 +24,4 @@ export default defineConfig({
     maxWorkers: '100%',
     experimental: { viteModuleRunner: false, nodeLoader: false },
   },
-})
+}))
