@@ -41,8 +41,8 @@ export function formerlyKnownAs(text: string, students: readonly Student[]): Stu
     const matches = (identity: Identity): boolean => isKnownAs(identity, text)
     if (mightBe.some(matches)) return Infinity
     const rows = [...earlierRows, ...mightBe.flatMap((candidate) => candidate.earlierRows ?? [])].filter(matches)
-    if (rows.length > 0) return Math.max(...rows.map(({ generation }) => generation))
-    return formerRows(student).some(matches) ? Infinity : -Infinity
+    const [newest] = rows.sort((a, b) => b.generation - a.generation)
+    return newest?.generation ?? (formerRows(student).some(matches) ? Infinity : -Infinity)
   }
   const found = students.filter((student) => generationOf(student) > -Infinity)
   const latest = Math.max(...found.map(generationOf))
