@@ -84,7 +84,7 @@ export function uploadName({ submission, supersededBy }: LabSubmission): string 
   return supersededBy ?? submission
 }
 
-/** Identifies one version of the code for a lab, whoever submitted it. */
+/** Identifies one version of the code for a lab, regardless of its owner. */
 export function codeKey(work: LabSubmission): string {
   return `${work.lab} ${contentHash(work)}`
 }
