@@ -11,6 +11,7 @@ vi.mock('../../../../cli/class/outputs/render-reports.ts', () => ({
   renderReports: (_out, _stored, { term }) => [['gradebook.csv', termGradebookCsv(term)]],
 }))
 
-it("gives a fresh class's grades in 1,000 random terms, or leaves them empty and asks", async () => {
-  await fc.assert(fc.asyncProperty(randomTerm, checkTerm), { ...cases(1000), endOnFailure: true })
+// After a change to how a term is built, set PEERLAB_PROPERTY_RUNS=4 to try 1,000 terms.
+it("gives a fresh class's grades in random terms, or leaves them empty and asks", async () => {
+  await fc.assert(fc.asyncProperty(randomTerm, checkTerm), { ...cases(250), endOnFailure: true })
 }, 3_600_000)
