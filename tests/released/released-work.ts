@@ -13,7 +13,7 @@ interface Work {
   readonly sources: Sources
 }
 
-/** The revisions that a release stored for a new class. Earlier releases stored none. */
+/** The revisions that a release stored for a new class, if they differ from the previous release's. */
 const storedRevisions: Record<string, Revisions> = {
   '3a8eec4': { '16g-on-call': 2 },
   ba20092: { '16g-on-call': 2, '17-full-node': 3, '17-full-node-challenge': 2 },
@@ -52,12 +52,14 @@ export const corrections: Record<string, readonly string[]> = {
 export function listDistinctWork(): Work[] {
   const distinct = new Map<string, Work>()
   const labsByDir = new Map([['capstone', '17-full-node']])
+  let stored: Revisions | undefined
   for (const release of releases) {
     for (const path of newFiles(release).keys()) {
       const [dir, lab] = path.split('/')
       if (dir === 'solutions') labsByDir.set(`solutions/${lab}`, lab!)
     }
-    const revisions = revisionsOf({ revisions: storedRevisions[release] })
+    stored = storedRevisions[release] ?? stored
+    const revisions = revisionsOf({ revisions: stored })
     for (const [dir, lab] of labsByDir) {
       const sources = readSources(release, dir)
       const manifest = atRevision(findManifest(lab), revisions)

@@ -4,7 +4,17 @@ import { transformSync } from 'esbuild'
 import { unzipSync } from 'fflate'
 
 /** Oldest first, because a release stores only the files that changed since the previous one. */
-export const releases = ['1ec9040', 'ebacf80', '991f7a0', 'b385bb4', '493f770', '3a8eec4', 'ba20092', 'a5f0013']
+export const releases = [
+  '1ec9040',
+  'ebacf80',
+  '991f7a0',
+  'b385bb4',
+  '493f770',
+  '3a8eec4',
+  'ba20092',
+  'a5f0013',
+  'cc16300',
+]
 
 /** The contents of a lab's files, by name. */
 export type Sources = Readonly<Record<string, string>>
