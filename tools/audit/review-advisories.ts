@@ -8,7 +8,7 @@ export interface Advisory {
   readonly url: string
 }
 
-/** Accepts the advisories that have exactly this `name` and `range`. */
+/** Accepts the advisories for this `name` whose range ends where `range` does, however npm spells it. */
 export interface Acceptance extends Pick<Advisory, 'name' | 'range'> {
   /** The last day on which it applies, such as 2027-02-01. */
   readonly until: string
@@ -53,5 +53,12 @@ export function reviewAdvisories(report: AuditReport, acceptances: readonly Acce
 }
 
 function covers(acceptance: Acceptance, { name, range }: Advisory): boolean {
-  return acceptance.name === name && acceptance.range === range
+  return acceptance.name === name && endOf(acceptance.range) === endOf(range)
+}
+
+/** Returns 1.2.4 for `<1.2.4`, `<=1.2.3`, and `1.0.0 - 1.2.3`. Any other kind of range stands for itself. */
+function endOf(range: string): string {
+  const [, operator, majorAndMinor, patch] = /(<=?| - )\s*(\d+\.\d+)\.(\d+)$/.exec(range) ?? []
+  if (operator === undefined) return range
+  return `${majorAndMinor}.${operator === '<' ? patch : Number(patch) + 1}`
 }

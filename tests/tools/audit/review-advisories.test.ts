@@ -17,6 +17,14 @@ test('an acceptance covers neither another advisory for its package nor another 
   expect(failures).toEqual([expect.stringMatching(/^dht <3 \(high\)/), expect.stringMatching(/^ws <2 \(high\)/)])
 })
 
+test('an acceptance covers each spelling of its range, but no range that ends elsewhere', () => {
+  const same = ['<1.4.10', '<=1.4.9', '>=1.0.0 <1.4.10', '>= 1.0.0, <= 1.4.9', '1.0.0 - 1.4.9']
+  const others = ['<=1.4.10', '<1.4.9', '<2.4.10', '>=1.4.10', '*']
+  const acceptances = [{ ...accepted[0], range: '<1.4.10' }]
+  const review = (range) => reviewAdvisories(report(advisory('dht', range)), acceptances, '2027-01-01')
+  expect([...same, ...others].filter((range) => review(range).failures.length === 0)).toEqual(same)
+})
+
 test("an acceptance that's no longer needed is pointed out, without failing", () => {
   const review = reviewAdvisories({ vulnerabilities: {} }, accepted, '2027-01-01')
   expect(review).toEqual({ failures: [], notes: ["dht <2 is accepted, but npm doesn't report it."] })
