@@ -45,14 +45,8 @@ jobs:
       - name: Publish the packages that aren't on npm yet
         shell: bash
         env:
-          # Optional. npm tries trusted publishing first, but that only works for a package that already exists.
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
           NPM_CONFIG_PROVENANCE: true
         run: |
-          if [[ -n $NPM_TOKEN ]]; then
-            registry=$(npm config get registry)
-            npm config set "${registry#https:}:_authToken" "\${NPM_TOKEN}"
-          fi
           flags=(--access public)
           if [[ $TAG == *-* ]]; then flags+=(--tag next); fi
           for file in ./npm/*.tgz; do
