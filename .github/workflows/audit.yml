@@ -2,6 +2,7 @@
 name: Audit dependencies
 
 on:
+  # To audit every Monday, set the repository variable WEEKLY_AUDIT to true. Otherwise, no runner starts.
   schedule:
     - cron: '17 5 * * 1'
   pull_request:
@@ -13,6 +14,7 @@ permissions:
 
 jobs:
   audit:
+    if: github.event_name != 'schedule' || vars.WEEKLY_AUDIT == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:

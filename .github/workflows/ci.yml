@@ -30,7 +30,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: ${{ fromJSON(inputs.systems || '["ubuntu-24.04", "macos-latest", "windows-latest"]') }}
+        # A private repository pays more for macOS and Windows, so it only gets them in a run that's started by hand.
+        os: >-
+          ${{ fromJSON(inputs.systems
+          || github.event.repository.private && github.event_name != 'workflow_dispatch' && '["ubuntu-24.04"]'
+          || '["ubuntu-24.04", "macos-latest", "windows-latest"]') }}
         command:
           - npm run types && npm run lint && npm test
           - npm run test:full -- --shard=1/3

@@ -1,9 +1,7 @@
-# Everything that a release has to pass, besides ci.yml. It runs every night, and release.yml publishes what it packs.
+# Everything that a release has to pass, besides ci.yml. Run it by hand before you tag. release.yml publishes what it packs.
 name: Release tests
 
 on:
-  schedule:
-    - cron: '17 3 * * *'
   workflow_dispatch:
   workflow_call:
     inputs:

@@ -1,0 +1,31 @@
+/** Checks what "What runs on GitHub" in docs/publishing.md promises. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { runInNewContext } from 'node:vm'
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+
+const dir = new URL('../../.github/workflows/', import.meta.url)
+const read = (name) => parse(readFileSync(new URL(name, dir), 'utf8'))
+
+/** The expressions that we test are also valid JavaScript. */
+const evaluate = (expression, context) =>
+  runInNewContext(expression.replaceAll(/\$\{\{|\}\}/g, ''), { fromJSON: JSON.parse, inputs: {}, ...context })
+
+test('a schedule starts no job without an opt-in', () => {
+  const workflows = readdirSync(dir).map(read)
+  const jobs = workflows.flatMap(({ on, jobs }) => (on.schedule ? Object.entries(jobs) : []))
+  const github = { event_name: 'schedule' }
+  const started = (vars) => jobs.filter(([, job]) => evaluate(job.if ?? 'true', { github, vars })).map(([name]) => name)
+  expect(started({})).toEqual([])
+  expect(started({ WEEKLY_AUDIT: 'true' })).toEqual(['audit'])
+})
+
+test.for([
+  ['push', 'private', ['ubuntu-24.04']],
+  ['pull_request', 'private', ['ubuntu-24.04']],
+  ['workflow_dispatch', 'private', ['ubuntu-24.04', 'macos-latest', 'windows-latest']],
+  ['push', 'public', ['ubuntu-24.04', 'macos-latest', 'windows-latest']],
+])('a %s in a %s repository tests on %j', ([event, visibility, systems]) => {
+  const github = { event_name: event, event: { repository: { private: visibility === 'private' } } }
+  expect(evaluate(read('ci.yml').jobs.test.strategy.matrix.os, { github })).toEqual(systems)
+})
