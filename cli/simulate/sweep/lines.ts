@@ -36,7 +36,7 @@ export async function forEachLine(
   let pending: Buffer = Buffer.alloc(0)
   let isUtf16 = false
   let toUtf8 = (chunk: Buffer): Buffer => chunk
-  for await (const chunk of createReadStream(path, { highWaterMark: 1 << 18 }) as AsyncIterable<Buffer>) {
+  for await (const chunk of readChunks(path)) {
     signal?.throwIfAborted()
     if (start + pending.length === 0) {
       const utf16 = detectUtf16(chunk)
@@ -62,5 +62,16 @@ export async function forEachLine(
     line: number + 1,
     length: pending.length,
     isUtf16,
+  }
+}
+
+/** Waits for the file to close even if the reader stops early, because Windows can't replace a file that's open. */
+async function* readChunks(path: string): AsyncGenerator<Buffer> {
+  const stream = createReadStream(path, { highWaterMark: 1 << 18 })
+  const closed = new Promise<void>((resolve) => stream.once('close', resolve))
+  try {
+    yield* stream
+  } finally {
+    await closed
   }
 }

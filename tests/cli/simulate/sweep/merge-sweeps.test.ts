@@ -1,14 +1,15 @@
 /** Tests how `peerlab sweep merge` parses records and warns about incomplete files. */
 import { engineVersion, findScenario } from '@peerlab/engine'
-import { readFileSync, writeFileSync } from 'node:fs'
+import fs, { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { SweepResults } from '../../../../cli/simulate/sweep/sweep-results.ts'
 import { forEachLine } from '../../../../cli/simulate/sweep/lines.ts'
 import { mergeSweeps, type MergeRequest } from '../../../../cli/simulate/sweep/merge-sweeps.ts'
 import { isRecordPrefix, readRecord } from '../../../../cli/simulate/sweep/record.ts'
 import { groupBy, variedParameters } from '../../../../cli/simulate/sweep/statistics.ts'
 import { createTempDir, cliErrorOf } from '../../support/fakes.ts'
+import { replaceBuiltin } from '../../support/replace-builtin.ts'
 import { terminal } from '../../support/terminal.ts'
 
 const run = (seed: number, parameters: object = {}, overrides: object = {}): object => ({
@@ -193,6 +194,14 @@ describe('parsing sweep records', () => {
       expect(tail).toEqual({ start: long.length + 9, text: 'c', line: 5, length: 3, isUtf16: encoding !== 'utf8' })
     },
   )
+
+  test('closes the file before it reports an invalid line', async () => {
+    const file = fileOf([], 'not JSON\n')
+    const stream = fs.createReadStream(file)
+    onTestFinished(replaceBuiltin(fs, 'createReadStream', () => stream))
+    await expect(forEachLine(file, (text) => JSON.parse(text))).rejects.toThrow(SyntaxError)
+    expect(stream.closed).toBe(true)
+  })
 })
 
 describe('--reference', () => {
