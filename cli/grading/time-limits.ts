@@ -4,6 +4,8 @@ export interface CpuBudget {
   readonly limitMs: number
   /** Returns the total CPU time used so far. */
   readonly cpuTimeMs: () => number
+  /** The wall-clock time allowed per turn. Default: no limit. */
+  readonly wallLimitMs?: number
 }
 
 interface CpuBudgets {
@@ -60,8 +62,9 @@ export class TimeLimits {
     const side = turn % 2 === 1 ? 'sandbox' : 'judge'
     const budget = this.#budgets[side]
     if (budget === undefined) return undefined
-    const { limitMs, cpuTimeMs } = budget
+    const { limitMs, cpuTimeMs, wallLimitMs = Infinity } = budget
     const elapsedMs = now - this.#turnStartedAt
+    if (elapsedMs >= wallLimitMs) return side
     if (elapsedMs < limitMs / 10 || now < this.#nextSampleAt) return undefined
     if (this.#cpuBaselineMs === undefined) {
       this.#cpuBaselineMs = cpuTimeMs()

@@ -5,6 +5,9 @@ import { Sandbox, type SandboxExit } from '../../grading/sandbox/sandbox.ts'
 import { cpuLimitPerCallMs, TimeLimits, timeoutPollIntervalMs } from '../../grading/time-limits.ts'
 import type { ArenaWorkerResponse, ArenaWorkerRequest, FileRole } from './arena-worker.ts'
 
+/** A stalled sandbox uses no CPU time, so each call also has a wall-clock limit, which allows for a very busy machine. */
+const stalledCallMs = 300_000
+
 /** Runs matches on a worker thread, with a separate sandbox for each player's file. */
 export class MatchRunner {
   readonly #thread: Worker
@@ -61,11 +64,11 @@ export class MatchRunner {
     await Promise.all([...this.#sandboxes.values()].map((sandbox) => sandbox.dispose()))
   }
 
-  /** Kills a sandbox if its current call exceeds the CPU limit. */
+  /** Kills a sandbox if its current call exceeds the CPU limit or stalls. */
   #startWatchdog(): NodeJS.Timeout {
     let file = 0
     const cpuTimeMs = (): number => this.#sandboxes.get(file)?.cpuTimeMs() ?? 0
-    const limits = new TimeLimits({ sandbox: { limitMs: cpuLimitPerCallMs, cpuTimeMs } })
+    const limits = new TimeLimits({ sandbox: { limitMs: cpuLimitPerCallMs, cpuTimeMs, wallLimitMs: stalledCallMs } })
     return setInterval(() => {
       // Read the file between two reads of the counter, so that we never blame it for another file's call.
       const turn = Atomics.load(this.#turnState, 0)

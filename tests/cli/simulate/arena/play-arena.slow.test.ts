@@ -170,12 +170,15 @@ describe('playArena with fake runners', () => {
 })
 
 describe('MatchRunner', () => {
-  test("kills a file's sandbox when a single call exceeds the CPU limit", async () => {
+  test.each([
+    ['exceeds the CPU limit', 1, cpuLimitPerCallMs],
+    ['stalls for five minutes', 0, 300_000],
+  ])("kills a file's sandbox when a single call %s", async (_, cpuShare, limitMs) => {
     const threads = fakeThreads()
     const runner = new MatchRunner(programs, new Map([[7, { code: '' } as LabScript]]))
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
     let cpuMs = 0
-    const cpuTicker = setInterval(() => (cpuMs += 50), 50)
+    const cpuTicker = setInterval(() => (cpuMs += 50 * cpuShare), 50)
     vi.spyOn(Sandbox.prototype, 'cpuTimeMs').mockImplementation(() => cpuMs)
     const kill = vi.spyOn(Sandbox.prototype, 'kill')
     const response = runner.request({ kind: 'play', seed: 1, files: [7] })
@@ -186,9 +189,9 @@ describe('MatchRunner', () => {
       kill.mock.calls.length
     )
     // An even turn counter means that no sandbox call is running. Timing starts at the first poll of a call.
-    expect(killsAfter(2, 2 * cpuLimitPerCallMs)).toBe(0)
-    expect(killsAfter(3, cpuLimitPerCallMs)).toBe(0)
-    expect(killsAfter(5, cpuLimitPerCallMs)).toBe(0)
+    expect(killsAfter(2, 2 * limitMs)).toBe(0)
+    expect(killsAfter(3, limitMs)).toBe(0)
+    expect(killsAfter(5, limitMs)).toBe(0)
     expect(killsAfter(5, 50)).toBe(1)
     clearInterval(cpuTicker)
     threads[0]!.emit('message', 'the answer')
