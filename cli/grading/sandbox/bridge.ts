@@ -31,7 +31,7 @@ export function createBridge(requests: Writable, responses: Readable): { connect
     if (isPending) reply(undefined)
   }
   responses.once('close', onClose)
-  requests.on('error', onClose) // A write error means that the process has exited.
+  for (const pipe of [requests, responses]) pipe.on('error', onClose) // An error means that the process has exited.
   mainPort.on('message', (line: string) => {
     isPending = true
     if (isClosed) reply(undefined)

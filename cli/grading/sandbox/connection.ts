@@ -9,6 +9,7 @@ export type Connection =
   /** The main thread relays each line and increments `responseCounter` when a response is ready. */
   | { readonly kind: 'bridge'; readonly port: MessagePort; readonly responseCounter: Int32Array }
 
+/** A bridge needs the event loop of the thread that created its sandbox, so make the calls from another thread. */
 export function createSandboxCaller(connection: Connection): SandboxCaller {
   if (connection.kind === 'pipes') {
     const channel = new LineChannel(connection)
@@ -18,7 +19,8 @@ export function createSandboxCaller(connection: Connection): SandboxCaller {
   return (line) => {
     const before = Atomics.load(responseCounter, 0)
     port.postMessage(line)
-    Atomics.wait(responseCounter, 0, before)
+    // The notification for the previous response can arrive late, so waking up doesn't mean that this one is ready.
+    while (Atomics.load(responseCounter, 0) === before) Atomics.wait(responseCounter, 0, before)
     const response = (receiveMessageOnPort(port) as { readonly message: string | null | undefined } | undefined)
       ?.message
     if (response === null)

@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { receiveMessageOnPort } from 'node:worker_threads'
-import { afterAll, expect, onTestFinished, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { createBridge } from '../../../../cli/grading/sandbox/bridge.ts'
+import { createSandboxCaller } from '../../../../cli/grading/sandbox/connection.ts'
 import { LineChannel, maxLineBytes } from '../../../../cli/grading/sandbox/line-channel.ts'
 import { hasNamedPipes } from '../../../../cli/grading/sandbox/sandbox.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
@@ -99,7 +100,7 @@ test("the channel accepts a line of the maximum length and rejects a line that's
  * Sends the requests `a`, `b`, and so on, and responds to each with the given chunks. `early` is written before the
  * first request.
  */
-async function repliesTo(responses: readonly (readonly string[] | 'gone')[], early = ''): Promise<unknown[]> {
+async function repliesTo(responses: readonly (readonly string[] | 'gone' | 'reset')[], early = ''): Promise<unknown[]> {
   const requests = new PassThrough()
   const responseStream = new PassThrough()
   const { connection, close } = createBridge(requests, responseStream)
@@ -123,6 +124,7 @@ async function repliesTo(responses: readonly (readonly string[] | 'gone')[], ear
     if (request !== null) {
       expect(request.toString()).toBe(`${String.fromCharCode(97 + i)}\n`)
       if (chunks === 'gone') responseStream.destroy()
+      else if (chunks === 'reset') responseStream.destroy(new Error('ECONNRESET'))
       else for (const part of chunks) responseStream.write(part)
     }
     for (let turns = 0; turns < 20 && Atomics.load(responseCounter, 0) === before; turns++) await turn()
@@ -136,6 +138,7 @@ async function repliesTo(responses: readonly (readonly string[] | 'gone')[], ear
 test('the sandbox bridge reassembles chunked responses, and detects both protocol violations and a closed stream', async () => {
   expect(await repliesTo([['1\n'], ['2', '3\n'], ['4\n5'], ['6\n']])).toEqual(['1', '23', null, '6'])
   expect(await repliesTo([['1\n'], 'gone', ['2\n']])).toEqual(['1', undefined, undefined])
+  expect(await repliesTo(['reset', ['1\n']])).toEqual([undefined, undefined])
   expect(await repliesTo([['1\n']], 'early')).toEqual([null])
   expect(await repliesTo([['1\n']], 'early\n')).toEqual([null])
   expect(await repliesTo([['\n1']])).toEqual([null])
@@ -146,4 +149,17 @@ test('the sandbox bridge reassembles chunked responses, and detects both protoco
   ])
   expect(atLimit).toBe(longest)
   expect(overLimit).toBeNull()
+})
+
+test("a call over the bridge keeps waiting if it's woken before its response is ready", () => {
+  const { port1: relay, port2: port } = new MessageChannel()
+  const responseCounter = new Int32Array(1)
+  const wait = vi.spyOn(Atomics, 'wait')
+  onTestFinished(() => wait.mockRestore())
+  wait.mockReturnValueOnce('ok').mockImplementationOnce(() => {
+    relay.postMessage('pong')
+    responseCounter[0]++
+    return 'ok'
+  })
+  expect(createSandboxCaller({ kind: 'bridge', port, responseCounter })('ping')).toBe('pong')
 })
