@@ -1,10 +1,14 @@
 import { sha256 } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 import { hostBase64 } from '../../../../cli/grading/sandbox/host-base64.ts'
-import { isolatedSource } from '../isolated.ts'
+import { folderWith, isolated } from '../isolated.ts'
 
-test('bytes cross the sandbox boundary intact, and hash to the same digest on both sides', async () => {
-  const subject = await isolatedSource("export { sha256 } from '@peerlab/engine/lab'")
+test.each([
+  ["this system's transport", undefined],
+  ['the bridge that Windows uses', false],
+])('bytes hash to the same digest on both sides of %s', async (_, usePipes) => {
+  const dir = folderWith('lab.ts', "export { sha256 } from '@peerlab/engine/lab'")
+  const subject = await isolated(dir, 'lab.ts', usePipes)
   const bytes = Uint8Array.from({ length: 1001 }, (_, i) => i)
   expect(subject.call('sha256', [bytes])).toEqual({ ok: true, value: sha256(bytes) })
 })

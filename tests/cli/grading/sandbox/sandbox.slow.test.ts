@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { drawKeyPair, Run, sign, type Random, type RunSpec } from '@peerlab/engine'
 import { LocalSubject, substituteWith, type NodeSetup, type Subject } from '@peerlab/engine/judging'
 import { afterEach, describe, expect, test } from 'vitest'
-import { LineChannel } from '../../../../cli/grading/sandbox/line-channel.ts'
 import { Sandbox } from '../../../../cli/grading/sandbox/sandbox.ts'
 import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
 import { Grader } from '../../../../cli/grading/grader.ts'
@@ -256,14 +255,15 @@ describe('a node in the sandbox', () => {
 /**
  * Runs a module directly in the sandbox process, to simulate code that has escaped its realm. The process reads its
  * requests from an empty file, so it finishes its setup, leaves the request loop, and then runs the module.
+ * Returns the JSON that the module wrote to standard error.
  */
 async function runInSandboxProcess(code: string, namespaces: boolean): Promise<unknown> {
   const prelude = "process.argv[3] = require('node:fs').openSync(process.argv[2] + '/lab.js')"
-  const postlude = `import('data:text/javascript;base64,${Buffer.from(code).toString('base64')}')`
+  const postlude = `import('data:text/javascript;base64,${Buffer.from(code).toString('base64')}').then(() => process.exit())`
   const files = (await graderPrograms()).sandbox
   const sandbox = new Sandbox({ ...files, process: `${prelude}\n${files.process}\n${postlude}` }, '', { namespaces })
   cleanups.push(() => sandbox.dispose())
-  return JSON.parse(new LineChannel(sandbox.connection as { input: number; output: number }).read() ?? '{}')
+  return JSON.parse((await sandbox.exited).stderr)
 }
 
 test("code that escapes its realm can't access files, databases, processes, threads, addons, or the environment", async () => {
@@ -285,7 +285,7 @@ test("code that escapes its realm can't access files, databases, processes, thre
       environment: () => { if (process.env.PEERLAB_TEST_SECRET === undefined) throw 1 },
     }
     const open = Object.entries(tries).filter(([, attempt]) => { try { attempt(); return true } catch { return false } })
-    writeSync(4, JSON.stringify(open.map(([name]) => name)) + '\\n')`,
+    writeSync(2, JSON.stringify(open.map(([name]) => name)) + '\\n')`,
     true,
   )
   expect(open).toEqual([])
@@ -330,7 +330,7 @@ test("code that escapes its realm can't access the network, even without namespa
     for (const [name, attempt] of Object.entries(tries)) {
       try { found[name] = await attempt() } catch { found[name] = 'closed' }
     }
-    writeSync(4, JSON.stringify(found) + '\\n')`,
+    writeSync(2, JSON.stringify(found) + '\\n')`,
     false,
   )
   expect(new Set(Object.values(results as object))).toEqual(new Set(['closed']))
