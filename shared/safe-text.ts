@@ -27,3 +27,8 @@ export function truncateText(text: string, length: number, marker = ' […]'): s
 export function safeLine(text: string, length = 200): string {
   return truncateText(safeText(text).replace(/\s+/g, ' ').trim(), length, '…')
 }
+
+/** Like {@link safeLine}, for text that may contain a path, which is useless once it's cut. The limit is Linux's PATH_MAX. */
+export function fullLine(text: string): string {
+  return safeLine(text, 4096)
+}

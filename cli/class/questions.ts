@@ -1,7 +1,7 @@
 import { exitCodes } from '../shared/failure.ts'
 import { formatCount, formatNumber } from '../shared/format.ts'
 import { formatNames } from '../shared/format-names.ts'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import type { Output } from '../shared/output.ts'
 import { listWork } from './history/history-notes.ts'
 import type { ClassGrades } from './grades/compute-grades.ts'
@@ -129,21 +129,21 @@ function gradeQuestions({ all, unmatched }: ClassGrades, folder: string): string
       .slice(0, 1)
       .map(
         ({ name }) =>
-          `To assign a submission, put its name in the student's "submission" column in the roster, such as: ${safeLine(name, 100)}`,
+          `To assign a submission, put its name in the student's "submission" column in the roster, such as: ${fullLine(name)}`,
       ),
     ...unresolved
       .slice(0, 1)
       .map(
         ({ submission }) =>
           `Instead of setting the points, you can choose a code file in the roster's "submission" column, ` +
-          `such as ${safeLine(submission ?? 'folder', 60)}/file.ts.`,
+          `such as ${fullLine(submission ?? 'folder')}/file.ts.`,
       ),
     'Then run the same command again. To treat this work as not submitted instead, use --anyway.',
   ]
 }
 
 function describeUnmatched({ name, candidates }: UnmatchedSubmission): string {
-  const shown = `"${safeLine(name, 100)}"`
+  const shown = `"${fullLine(name)}"`
   if (candidates.length === 0) return `${shown}: no student in the roster has this name`
   return `${shown}: could belong to ${candidates.map((student) => safeLine(displayName(student), 100)).join(' or ')}`
 }

@@ -9,7 +9,7 @@ import type { Context } from '../shared/context.ts'
 import { ExecutionError, UsageError } from '../shared/failure.ts'
 import { columns, formatCount } from '../shared/format.ts'
 import { csvRows } from '../shared/csv-cells.ts'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine } from '../../shared/safe-text.ts'
 import { readKey, type Key } from '../grading/key.ts'
 import type { LabReport, TaskReport } from '../grading/report.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
@@ -116,7 +116,7 @@ function findDeclaredKey({ classFile }: ClassSettings): string | undefined {
 
 function graderFailure(submission: string, error: Error): ExecutionError {
   return new ExecutionError(
-    `Couldn't grade ${safeLine(submission)} on this machine: ${safeLine(error.message)}`,
+    `Couldn't grade ${fullLine(submission)} on this machine: ${fullLine(error.message)}`,
     'No grades were changed. Try again, or use another machine.',
     error,
   )
@@ -166,7 +166,7 @@ function withTask(report: LabReport, task: TaskReport): LabReport {
 function changesCsv(changes: readonly TaskChange[]): string {
   const header = ['submission', 'before', 'points_before', 'after', 'points_after', 'difference']
   const rows = changes.map(({ submission, before, after }) => [
-    ...[safeLine(submission, 300), before.status, before.score, after.status, after.score, after.score - before.score],
+    ...[fullLine(submission), before.status, before.score, after.status, after.score, after.score - before.score],
   ])
   return csvRows([header, ...rows])
 }
@@ -179,7 +179,7 @@ function printChanges({ out }: Context, changes: readonly TaskChange[], task: st
     `${task}: ${passed(({ after }) => after)} of ${formatCount(changes.length, 'submissions')} passed (previously ${passed(({ before }) => before)}).`,
   )
   const rows = changed.map(({ submission, before, after }) => [
-    safeLine(submission, 60),
+    fullLine(submission),
     `${before.status}, ${before.score}`,
     `${after.status}, ${after.score}`,
   ])

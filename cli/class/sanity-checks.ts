@@ -1,6 +1,6 @@
 import { inputRequiredError, type CliError } from '../shared/failure.ts'
 import { formatCount, formatNumber } from '../shared/format.ts'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import type { ClassOverview } from './class-overview.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { gradeTargets } from './roster/lab-columns.ts'
@@ -45,7 +45,7 @@ function checkNoWork({ labs, labSubmissions, spell = asFlag }: ClassOverview): C
     (a, b) => Number(b.missing === 'untouched') - Number(a.missing === 'untouched'),
   )
   return inputRequiredError(
-    `No submission contains work for ${labs.join(', ')} (${safeLine(first!.submission, 60)}: ${safeLine(first!.trouble!)}).`,
+    `No submission contains work for ${labs.join(', ')} (${fullLine(first!.submission)}: ${fullLine(first!.trouble!)}).`,
     `List the labs that students submitted, as in ${spell('labs', ['hello', 'gossip'])}. ${anywayHint}`,
   )
 }

@@ -1,5 +1,5 @@
 import { formatCount, formatNumber } from '../shared/format.ts'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine } from '../../shared/safe-text.ts'
 import type { ClassOverview } from './class-overview.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { displayName } from './roster/student.ts'
@@ -82,14 +82,14 @@ function problemLines({ labs, labSubmissions, grades }: ClassOverview): string[]
     const withProblems = all.filter((each) => each.lab === lab && each.trouble !== undefined)
     return [...Map.groupBy(withProblems, ({ trouble }) => trouble!)].map(
       ([trouble, all]) =>
-        `${lab}: nothing to grade from ${formatNames(all.map(({ submission }) => submission))}: ${safeLine(trouble, 200)}.`,
+        `${lab}: nothing to grade from ${formatNames(all.map(({ submission }) => submission))}: ${fullLine(trouble)}.`,
     )
   })
 }
 
 function remarkLines({ labSubmissions }: ClassOverview): string[] {
   return labSubmissions.flatMap(({ submission, lab, remarks = [] }) =>
-    remarks.map((remark) => `${safeLine(submission, 60)}, ${lab}: ${safeLine(remark, 300)}.`),
+    remarks.map((remark) => `${fullLine(submission)}, ${lab}: ${fullLine(remark)}.`),
   )
 }
 

@@ -7,7 +7,7 @@ import { ExecutionError, exitCodes, inputRequiredError, UsageError } from '../sh
 import { escapeWorkflowCommands, sanitizeForLog } from '../grading/formats/format.ts'
 import { platformStudents } from '../grading/formats/platform-students.ts'
 import { createReportFile } from '../grading/formats/report-file.ts'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine } from '../../shared/safe-text.ts'
 import { ProgressFile } from './progress.ts'
 import { requireLab } from './resolve-lab.ts'
 import { foldersOf, labsFolder } from '../grading/lab/lab-folders.ts'
@@ -71,11 +71,11 @@ export async function gradeLabs(
         .catch((error: unknown) => error as Error)
       if (context.err.isLive) context.err.write('\r\u001b[K')
       if (report instanceof UnclearSubmission) {
-        unclear.push(escapeWorkflowCommands(`${manifest.id} wasn't graded: ${safeLine(report.message, 900)}.`))
+        unclear.push(escapeWorkflowCommands(`${manifest.id} wasn't graded: ${fullLine(report.message)}.`))
         continue
       }
       if (report instanceof Error) {
-        errors.push(`Couldn't grade ${manifest.id} on this machine: ${safeLine(report.message).replace(/\.$/, '')}.`)
+        errors.push(`Couldn't grade ${manifest.id} on this machine: ${fullLine(report.message).replace(/\.$/, '')}.`)
         if (report instanceof CompilerUnavailable) compilerErrors.push(report)
         continue
       }

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine } from '../../shared/safe-text.ts'
 import { challengeFor, challengeResult } from '../grading/challenge.ts'
 import type { Grader, Submission } from '../grading/grader.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
@@ -38,7 +38,7 @@ export async function gradeSubmission(
   const report = await grade()
   return work.missing !== undefined || work.remarks.length === 0
     ? report
-    : { ...report, languageNote: `Note: ${safeLine(work.remarks.join('; '), 900)}.` }
+    : { ...report, languageNote: `Note: ${fullLine(work.remarks.join('; '))}.` }
 }
 
 /**

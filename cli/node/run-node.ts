@@ -5,7 +5,7 @@ import { maxNameLength, nodeLab, type Dial } from '../../network/wire/frames.ts'
 import { handlerTimeoutMs, runInput } from '../../network/node/live-node.ts'
 import { NodeClient } from '../../network/node/node-client.ts'
 import { dialRoom, UplinkError } from '../../network/node/uplink.ts'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import { loadSubject } from '../grading/lab/load-lab.ts'
 import { findManifest } from '../grading/lab/manifest.ts'
 import { copyParts } from '../labs/copy-parts.ts'
@@ -156,7 +156,7 @@ async function loadOwnNode(screen: NodeConsole): Promise<Subject> {
   } catch (error) {
     if (error instanceof CliError) throw error
     throw new ExecutionError(
-      `Couldn't load your node: ${safeLine(error instanceof Error ? error.message : String(error))}`,
+      `Couldn't load your node: ${fullLine(error instanceof Error ? error.message : String(error))}`,
       `For details, run: ${checkCommand}\nTo use the built-in node instead, add --built-in.`,
       error,
     )

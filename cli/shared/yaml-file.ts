@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq, LineCounter, parseAllDocuments, type ParsedNode, type YAMLError } from 'yaml'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import { UsageError } from './failure.ts'
 import { didYouMean } from './suggest.ts'
 import { checkYamlLimits, type FailAt } from './yaml-limits.ts'
@@ -16,6 +16,7 @@ export function failIn(path: string, firstLine = 1): FailAt {
 
 /** Quotes a user's text for an error message. */
 export const quote = (text: string): string => `"${safeLine(text, 80)}"`
+export const quotePath = (path: string): string => `"${fullLine(path)}"`
 
 interface Source {
   readonly path: string

@@ -1,4 +1,4 @@
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine } from '../../../shared/safe-text.ts'
 import type { Key } from '../../grading/key.ts'
 import { BatchProgress } from '../../shared/batch/progress.ts'
 import type { Context } from '../../shared/context.ts'
@@ -84,7 +84,7 @@ export async function makeSheets(
   context.err.line(
     `${name}: Couldn't make ${formatCount(failures.length, 'exam sheets')}. To retry, run the same command again.`,
   )
-  for (const line of failures.slice(0, 10)) context.err.line(`  ${safeLine(line)}`)
+  for (const line of failures.slice(0, 10)) context.err.line(`  ${fullLine(line)}`)
 }
 
 function substitutionNotes(sheets: readonly Sheet[]): string[] {

@@ -1,4 +1,4 @@
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine } from '../../../shared/safe-text.ts'
 import type { ClassSettings } from './class-settings.ts'
 import type { Student } from '../roster/student.ts'
 import type { LabSubmission, Owner } from '../submissions/lab-submission.ts'
@@ -117,7 +117,7 @@ function ownershipQuestion(
 ): string | undefined {
   if (hasWork(work)) return undefined
   if (labSubmissions.length === 0 && student.submission !== '') {
-    return `the roster lists the submission "${safeLine(student.submission, 100)}", but the download doesn't contain it`
+    return `the roster lists the submission "${fullLine(student.submission)}", but the download doesn't contain it`
   }
   const possible = unmatched.filter(({ candidates }) => candidates.length === 0 || candidates.includes(student))
   if (possible.length === 0) return undefined

@@ -1,5 +1,5 @@
 import { formatCount, formatNumber } from '../../shared/format.ts'
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine, safeLine } from '../../../shared/safe-text.ts'
 import { describeFailure, type LabReport } from '../../grading/report.ts'
 import type { ClassSettings } from './class-settings.ts'
 import { formatNames } from '../../shared/format-names.ts'
@@ -88,7 +88,7 @@ function submissionRemarks(
   return [
     ...(source === submission || submission === null
       ? []
-      : [`graded from an earlier submission (${safeLine(source, 100)})`]),
+      : [`graded from an earlier submission (${fullLine(source)})`]),
     ...(trouble === undefined || isInQuestion ? [] : [trouble]),
     ...remarks,
   ].map((text) => `${lab}: ${text}`)

@@ -1,4 +1,4 @@
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine } from '../../../shared/safe-text.ts'
 import type { Student } from '../roster/student.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import type { CountedWork } from './counted-work.ts'
@@ -16,8 +16,8 @@ export function uploadOrderQuestion(
       (other) => other.lab === lab && other.missing === 'unclear' && order(uploadName(counted), other.submission) <= 0,
     )
     if (rival === undefined) continue
-    const first = safeLine(uploadName(counted), 120)
-    const second = safeLine(rival.submission, 120)
+    const first = fullLine(uploadName(counted))
+    const second = fullLine(rival.submission)
     return `${lab}: "${second}" may be newer than "${first}", but it can't be graded: ${rival.trouble}`
   }
   return undefined

@@ -1,7 +1,7 @@
 /** Reads the directories of a merge, and checks that they add up to one class. */
 import { join, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine } from '../../../shared/safe-text.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
@@ -131,7 +131,7 @@ function addResult(found: Map<string, ShardResult>, result: ShardResult): void {
       isDeepStrictEqual(verdictsOf(before), verdictsOf(result)))
   if (!isSame) {
     throw new UsageError(
-      `${before.folder} and ${folder} have different results for ${safeLine(labSubmission.submission)} in ${labSubmission.lab}.`,
+      `${before.folder} and ${folder} have different results for ${fullLine(labSubmission.submission)} in ${labSubmission.lab}.`,
       'Either the files changed or one shard was regraded. Grade both shards again, or leave one out.',
     )
   }

@@ -1,6 +1,6 @@
 /** Describes the grades that need the instructor's attention, for both the terminal and the summary page. */
 import { html, type Markup } from '../../../shared/html.ts'
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine } from '../../../shared/safe-text.ts'
 import { formatNumber } from '../../shared/format.ts'
 import type { ClassGrades } from '../grades/compute-grades.ts'
 import type { Review } from '../grades/reviews.ts'
@@ -26,7 +26,7 @@ export function reviewAdvice(isAboutFiles: boolean): string {
 
 /** @param folder the results directory, as the commands should refer to it */
 export function describeReview({ student, lab, grade, reasons }: Review, folder: string): ReviewItem {
-  const item = { student, reasons: reasons.map((reason) => safeLine(reason, 400)) }
+  const item = { student, reasons: reasons.map((reason) => fullLine(reason)) }
   if (grade === undefined) return { ...item, status: `${lab}: affects only the medal`, commands: [] }
   return {
     ...item,
@@ -44,7 +44,7 @@ export function describeUngraded({ student, parts, question, unclearLabs }: Stud
     student,
     status: 'no grade yet',
     reasons: [
-      safeLine(question ?? "the work couldn't be graded on this machine", 400),
+      fullLine(question ?? "the work couldn't be graded on this machine"),
       ...(others.length === 0
         ? []
         : [`the ungraded files may also hold work for ${others.map(({ lab }) => lab).join(', ')}`]),
@@ -85,6 +85,6 @@ export function setCommand({ id }: Pick<Student, 'id'>, lab: string, folder: str
 
 /** Student names are untrusted, so this removes the characters that a shell would interpret inside double quotes. */
 export function shellQuote(text: string): string {
-  const line = safeLine(text)
+  const line = fullLine(text)
   return /^[\w@./:-]+$/.test(line) ? line : `"${line.replace(/["$`!]|\\(?!\w)/g, '')}"`
 }

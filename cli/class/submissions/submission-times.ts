@@ -1,5 +1,5 @@
 import { UsageError } from '../../shared/failure.ts'
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine } from '../../../shared/safe-text.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
 import { findOwnership, indexSubmissions } from '../grades/ownership.ts'
 import { labTimes } from '../grades/upload-times.ts'
@@ -48,7 +48,7 @@ export function platformTimeProblems(
   const time = submittedAt === undefined ? 0 : interpretDate(submittedAt, options)
   if (typeof time === 'number') return []
   const failure = new UsageError(
-    `In the submission "${safeLine(name, 200)}", the time ${time.message}.`,
+    `In the submission "${fullLine(name)}", the time ${time.message}.`,
     `${time.fix} You can put the right time in a "handed_in" column in the roster.`,
   )
   return students.map((student) => ({ about: 'submission time', student, candidates: time.candidates, failure }))

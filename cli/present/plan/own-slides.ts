@@ -9,7 +9,7 @@ import { extractComponent } from './own-component.ts'
 import type { Fail, PlanFiles } from './plan-files.ts'
 import { renderMarkdown } from './render-markdown.ts'
 import { splitSlides, type MarkdownSlide } from './split-slides.ts'
-import { errorAt, parseYaml, quote } from '../../shared/yaml-file.ts'
+import { errorAt, parseYaml, quote, quotePath } from '../../shared/yaml-file.ts'
 
 export interface OwnDeck {
   readonly slides: readonly OwnSlide[]
@@ -31,9 +31,9 @@ export function readOwnSlides(
   { files, fail, uniqueName = uniqueIds(), skippedIds = [] }: OwnSlidesOptions,
 ): OwnDeck {
   const sources = splitSlides(files.text(path, fileKinds.planSlides, fail))
-  if (sources.length === 0) throw fail(`${quote(path)} has no slides.`, 'Add a heading to it, such as: # Welcome')
+  if (sources.length === 0) throw fail(`${quotePath(path)} has no slides.`, 'Add a heading to it, such as: # Welcome')
   if (sources.length > structureLimits.slides)
-    throw fail(`${quote(path)} has more than ${structureLimits.slides} slides.`, 'Split it into several files.')
+    throw fail(`${quotePath(path)} has more than ${structureLimits.slides} slides.`, 'Split it into several files.')
   const fileName = slugOf(parse(path).name) || 'slides'
   const name = uniqueName(fileName)
   const uniqueId = uniqueIds()

@@ -6,7 +6,7 @@ import { fileKinds, megabyte, type FileKind } from '../../../shared/file-limits.
 import { FileRefused, readBytes } from '../../../shared/read-text.ts'
 import { planFilesPath, type PlanFile } from '../../../stage/protocol/presentation.ts'
 import { didYouMean } from '../../shared/suggest.ts'
-import { quote } from '../../shared/yaml-file.ts'
+import { quotePath } from '../../shared/yaml-file.ts'
 
 /** Creates the error for the line that names a file. */
 export type Fail = (problem: string, fix: string) => Error
@@ -62,22 +62,22 @@ export class PlanFiles {
   text(path: string, kind: FileKind, fail: Fail): string {
     const { text } = decodeText(this.#read(path, kind, fail))
     if (text.includes('\0') || text.startsWith('{\\rtf'))
-      throw fail(`${quote(path)} isn't a plain text file.`, 'Save it as plain text, in UTF-8.')
+      throw fail(`${quotePath(path)} isn't a plain text file.`, 'Save it as plain text, in UTF-8.')
     // Slides may be large because of embedded images, which cost little to parse.
     const { maxBytes } = fileKinds.plan
     if (text.replace(/data:image\/[^\s)]*/g, '').length > maxBytes)
-      throw fail(`${quote(path)} has more than ${maxBytes / megabyte} MB of text.`, 'Split it into several files.')
+      throw fail(`${quotePath(path)} has more than ${maxBytes / megabyte} MB of text.`, 'Split it into several files.')
     return text
   }
 
   /** Returns the image's URL, relative to the slides. */
   image(path: string, fail: Fail): string {
     const extension = extname(path).toLowerCase()
-    if (videoExtensions.includes(extension)) throw fail(`${quote(path)} is a video.`, videoFix)
+    if (videoExtensions.includes(extension)) throw fail(`${quotePath(path)} is a video.`, videoFix)
     const type = imageTypes.get(extension)
     if (type === undefined)
       throw fail(
-        `${quote(path)} isn't a supported image.`,
+        `${quotePath(path)} isn't a supported image.`,
         `Use one of these formats: ${[...imageTypes.keys()].join(', ')}.`,
       )
     return this.#publish(path, type, fileKinds.image, fail)
@@ -109,7 +109,7 @@ export class PlanFiles {
       if (error instanceof FileRefused) throw fail(error.message, error.fix)
       const { code = '', message } = error as NodeJS.ErrnoException
       if (!['ENOENT', 'ENOTDIR'].includes(code))
-        throw fail(`Can't read ${quote(path)}: ${message}`, "Check the file's name and permissions.")
+        throw fail(`Can't read ${quotePath(path)}: ${message}`, "Check the file's name and permissions.")
       throw fail(
         `Can't find the file "${path}".${didYouMean(basename(path), siblingsOf(path))}`,
         'Create it, or correct the path. A path is relative to the file that contains it.',

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { extname } from 'node:path'
 import { unescape } from 'node:querystring'
 import { didYouMean } from '../../shared/suggest.ts'
-import { errorAt, quote } from '../../shared/yaml-file.ts'
+import { errorAt, quote, quotePath } from '../../shared/yaml-file.ts'
 import { attachmentExtensions, pathFrom, type PlanFiles, type PlanLink } from './plan-files.ts'
 
 /** The pages that have an address like a slide's. They replace the slides, so they get a tab of their own. */
@@ -54,9 +54,9 @@ export function checkLinks(links: readonly PlanLink[], addresses: readonly strin
 
 function describeFileProblem(file: string): string {
   if (!existsSync(file))
-    return `Can't find the linked file ${quote(file)}.\nCorrect the path, which is relative to this file, or start a web address with https://.`
+    return `Can't find the linked file ${quotePath(file)}.\nCorrect the path, which is relative to this file, or start a web address with https://.`
   const formats = attachmentExtensions.join(', ')
-  return `The link to ${quote(file)} won't open.\nLink to a URL, or to a file in the plan's directory with one of these formats: ${formats}.`
+  return `The link to ${quotePath(file)} won't open.\nLink to a URL, or to a file in the plan's directory with one of these formats: ${formats}.`
 }
 
 function slideAddressOf(href: string): string | undefined {

@@ -7,7 +7,7 @@ import { builtInPlans, type PlanLocation } from './find-plan.ts'
 import { selectSteps } from './included-steps.ts'
 import { pathFrom, type Fail } from './plan-files.ts'
 import { readStepFields, stepFix, type PlanStep, type SourceContext, type StepFields } from './plan-step.ts'
-import { parseYaml, quote, type YamlValue } from '../../shared/yaml-file.ts'
+import { parseYaml, quote, quotePath, type YamlValue } from '../../shared/yaml-file.ts'
 
 const planKeys = [
   'title',
@@ -38,7 +38,7 @@ export function readPlanSource(
   fail: Fail,
   includers: readonly string[] = [],
 ): PlanSource {
-  if (includers.includes(resolve(path))) throw fail(`The plan ${quote(path)} includes itself.`, 'Remove this step.')
+  if (includers.includes(resolve(path))) throw fail(`The plan ${quotePath(path)} includes itself.`, 'Remove this step.')
   const root = parseYaml(path, context.files.text(path, fileKinds.plan, fail))
   const fields = withoutEmpty(
     root.fields(planKeys, 'A plan has a title and an agenda. To get a starting file, run: npx peerlab plan new'),

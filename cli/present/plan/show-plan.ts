@@ -1,7 +1,7 @@
 import { defaultMinutes, assembleSlides } from '../../../course/decks/assemble-slides.ts'
 import { fullId, type DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { formatClock, formatStart, timetable, type TimetableEntry } from '../../../course/decks/timetable.ts'
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine, safeLine } from '../../../shared/safe-text.ts'
 import type { Context } from '../../shared/context.ts'
 import { columns, formatCount } from '../../shared/format.ts'
 import { resolveDeck } from '../start/decks.ts'
@@ -78,7 +78,7 @@ function warnAboutPresses({ err }: Context, { slides }: Presentation): void {
     if (cues === 0 || presses === 0 || cues === presses) return []
     return `Warning: Your notes for ${id} have ${formatCount(cues, 'NEXT cues')}, but the slide takes ${presses}.`
   })
-  for (const line of mismatches) err.line(safeLine(line))
+  for (const line of mismatches) err.line(fullLine(line))
   if (mismatches.length > 0) err.line('Write one **NEXT** for each press before the one that leaves the slide.')
 }
 
@@ -90,7 +90,7 @@ function activityOf({ step }: TimetableEntry, index: number): string {
 
 export function warnAboutPlan({ err }: Context, { plan, slides }: Presentation): void {
   for (const warning of plan?.warnings ?? [])
-    for (const line of `Warning: ${warning}`.split('\n')) err.line(safeLine(line))
+    for (const line of `Warning: ${warning}`.split('\n')) err.line(fullLine(line))
   const total = totalMinutes(slides)
   if (plan?.minutes === undefined || total <= plan.minutes) return
   const limit = plan.inheritsMinutes ? `the plan that ${plan.path} includes` : plan.path

@@ -9,7 +9,7 @@ import { Grader } from '../../grading/grader.ts'
 import { submissionLimits } from '../../grading/submission/scan.ts'
 import { publicTestsOf } from '../../labs/grade-submission.ts'
 import { readLabSubmissions } from '../../class/submissions/read-lab-submissions.ts'
-import { safeLine } from '../../../shared/safe-text.ts'
+import { fullLine, safeLine } from '../../../shared/safe-text.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import {
   attackerFile,
@@ -45,7 +45,7 @@ export async function readSubmissions(manifest: Manifest, path: string, scratch:
     files: found.flatMap(({ files }) => files),
     notes: [
       ...found.flatMap(({ notes }) => notes),
-      ...drafts.map((draft) => `${safeLine(draft, 100)} doesn't play: it's a Teams draft that wasn't turned in.`),
+      ...drafts.map((draft) => `${fullLine(draft)} doesn't play: it's a Teams draft that wasn't turned in.`),
     ],
   }
 }
@@ -95,8 +95,8 @@ async function fromSubmission(
     { files: code, undecided, trouble = undecided?.replace(/\.$/, ''), remarks = [] }: LabSubmission,
   ): void => {
     if (trouble === undefined) files.push({ name: player, folder: copyToScratch(code, scratch), file })
-    else notes.push(`${player} doesn't play: ${safeLine(trouble, 300)}.`)
-    notes.push(...remarks.map((remark) => `${player}: ${safeLine(remark, 300)}.`))
+    else notes.push(`${player} doesn't play: ${fullLine(trouble)}.`)
+    notes.push(...remarks.map((remark) => `${player}: ${fullLine(remark)}.`))
   }
   enter(name, mainFileOfSubmission(manifest, main.files), main)
   // An attacker is optional, so we only report a problem with it if the rest of the submission is fine.
@@ -112,7 +112,7 @@ function fromLooseFile(entry: Entry, path: string, scratch: string): Players {
   if (!codeFilePattern.test(file))
     return {
       files: [],
-      notes: [`${safeLine(file, 100)} doesn't play: it isn't a TypeScript, JavaScript, Rust, or Go file.`],
+      notes: [`${fullLine(file)} doesn't play: it isn't a TypeScript, JavaScript, Rust, or Go file.`],
     }
   const name = safeLine(basename(file, extname(file)), 40) || 'file'
   // If a file is already on disk, use it in place so that it can still import its neighboring files.
@@ -121,7 +121,7 @@ function fromLooseFile(entry: Entry, path: string, scratch: string): Players {
     const folder = copyToScratch([{ path: file, text: entry.read(file, submissionLimits.fileBytes).bytes }], scratch)
     return { files: [{ name, folder, file }], notes: [] }
   } catch (error) {
-    return { files: [], notes: [`${name} doesn't play: ${safeLine(errorMessage(error), 300)}.`] }
+    return { files: [], notes: [`${name} doesn't play: ${fullLine(errorMessage(error))}.`] }
   }
 }
 
