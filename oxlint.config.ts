@@ -28,6 +28,12 @@ const noModuleReset: Syntax = {
     "Node can't reload a module that an earlier test loaded. Rename this file to *.dom.test.ts, or remove the call and rename it to *.isolated.test.ts.",
 }
 
+const noOwnTempDir = {
+  group: ['node:fs', 'node:fs/promises'],
+  importNames: ['mkdtemp', 'mkdtempSync'],
+  message: 'Use createTempDir() from tests/support/temp-dir.ts.',
+}
+
 /** ESLint's recommended rules, minus the ones that the compiler already enforces. */
 const recommended = [
   'for-direction',
@@ -196,6 +202,11 @@ export default defineConfig({
     },
     // Tests establish the shape of untyped values through their assertions.
     { files: ['tests/**'], rules: setLevel(unsafe, 'off') },
+    {
+      files: ['tests/**'],
+      excludeFiles: ['tests/support/temp-dir.ts'],
+      rules: { 'no-restricted-imports': ['error', { patterns: [noOwnTempDir] }] },
+    },
     {
       files: ['tests/**/*.test.ts'],
       excludeFiles: ['**/*.{dom,isolated}.test.ts'],

@@ -5,8 +5,9 @@ import { parse } from 'csv-parse/sync'
 import { expect, test } from 'vitest'
 import { foldersOf } from '../../cli/grading/lab/lab-folders.ts'
 import { runCommandLine } from '../../cli/main.ts'
-import { createTempDir, restoreAfterEach } from './support/fakes.ts'
+import { restoreAfterEach } from './support/fakes.ts'
 import { terminal } from './support/terminal.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -1,7 +1,8 @@
 import { test } from 'vitest'
 import { writeFiles } from './support/class.ts'
 import { expectCommands } from './support/commands.ts'
-import { createTempDir, fakePorts, fakeProcesses } from './support/fakes.ts'
+import { fakePorts, fakeProcesses } from './support/fakes.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 test('invalid usage exits with code 2, and prints the problem and the fix', async () => {
   // A command that misses its mistake mustn't start a server or a build.

@@ -1,7 +1,7 @@
 /** Behavior that's specific to macOS and Windows, as far as we can simulate it on Linux. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { homedir, tmpdir } from 'node:os'
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { parse } from 'acorn'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
@@ -20,17 +20,17 @@ import { explainSystemError } from '../../cli/shared/system-failure.ts'
 import { quotedPathsPlugin } from '../../slides/theme/plugins/quoted-paths-plugin.ts'
 import { captureOutput } from './support/class.ts'
 import { readSource } from '../support/read-source.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 let folder: string
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-systems-'))
+  folder = createTempDir()
 })
 
 afterEach(() => {
   vi.unstubAllEnvs()
   vi.restoreAllMocks()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 it('cmd.exe: no printed or documented command uses single quotes', () => {

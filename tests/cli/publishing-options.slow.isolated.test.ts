@@ -1,8 +1,7 @@
 /** Tests the options that decide what other people can see. The bundlers and the server are mocked. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { buildCommand } from '../../cli/commands/build.ts'
 import { exportPrairielearn } from '../../cli/class/platforms/export-grader.ts'
 import { classCommand } from '../../cli/commands/class.ts'
@@ -16,6 +15,7 @@ import { builtDecks } from '../../cli/present/start/build-decks.ts'
 import { presentSlides } from '../../cli/present/start/present-slides.ts'
 import { writeFiles } from './support/class.ts'
 import { terminal } from './support/terminal.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 vi.mock('../../cli/class/handout/shown-solutions.ts', () => ({ warnAboutShownSolutions: vi.fn() }))
 vi.mock('../../cli/class/platforms/export-grader.ts', () => ({ exportPrairielearn: vi.fn() }))
@@ -30,8 +30,7 @@ vi.mock('../../cli/present/start/build-decks.ts', () => {
   return { builtDecks: build, builtDemos: build, builtPractice: build, builtBook: build, showsBuildStatus: () => false }
 })
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab-publishing-'))
-afterAll(() => rmSync(dir, { recursive: true }))
+const dir = createTempDir()
 
 test.each([
   [[], false],
@@ -47,7 +46,7 @@ test.each([
     'a.md': '# A\n\n<!-- The secret -->',
   })
   vi.mocked(builtDecks).mockResolvedValue(join(dir, 'built'))
-  const out = mkdtempSync(join(dir, 'site-'))
+  const out = createTempDir()
   await buildCommand(terminal()).parseAsync(['--plan', join(dir, 'plan.yaml'), '--out', out, ...flags], {
     from: 'user',
   })

@@ -1,14 +1,14 @@
 /** Runs the commands in the class grading docs and the scheduler templates against a tiny class. */
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { textFile } from '../../cli/class/platforms/package-files.ts'
 import { createZip } from '../../cli/class/platforms/write-package.ts'
 import { writeFiles } from '../cli/support/class.ts'
 import { call } from '../cli/support/peerlab.ts'
 import { blocksIn, blockUnder, commandsIn, peerlabArguments } from './support/manual.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const docs = resolve(import.meta.dirname, '..', '..', 'docs')
 const read = (name: string): string => readFileSync(join(docs, name), 'utf8')
@@ -25,15 +25,13 @@ const { parseAllDocuments, parseDocument } = modules('yaml') as typeof import('y
 let dir: string
 
 beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'peerlab-class-docs-'))
+  dir = createTempDir()
   for (const name of ['submissions', 'class/submissions']) {
     writeFiles(join(dir, name), { 's1042/gossip.ts': unsolved, 's1043/gossip.ts': unsolved })
   }
   const times = 'id,handed_in\ns1042,2026-11-30T17:58+01:00\ns1043,2026-11-30T17:58+01:00\n'
   writeFiles(dir, { 'roster.csv': times, 'class/roster.csv': times })
 })
-
-afterAll(() => rmSync(dir, { recursive: true, force: true }))
 
 interface Workflow {
   readonly jobs: { readonly [name: string]: { readonly steps: readonly { readonly run?: string }[] } }

@@ -4,8 +4,8 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectRoot } from '../../cli/shared/project.ts'
-import { createTempDir } from '../cli/support/fakes.ts'
 import { blockUnder, codeSpansIn, commandsIn } from './support/manual.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const page = 'engine/README.md'
 const protocol = blockUnder(page, 'Write a protocol', 'ts')

@@ -8,9 +8,9 @@ import { createProgram } from '../../cli/main.ts'
 import { readCourse } from '../../cli/present/plan/read-course.ts'
 import { readPlan } from '../../cli/present/plan/read-plan.ts'
 import { exitCodes, type CliError } from '../../cli/shared/failure.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 import messageBoard from '../../labs/message-board/package.json' with { type: 'json' }
 import manifest from '../../package.json' with { type: 'json' }
-import { createTempDir } from '../cli/support/fakes.ts'
 import { terminal } from '../cli/support/terminal.ts'
 import { blocksIn, blockUnder, codeSpansIn, commandsIn, pages, peerlabArguments } from './support/manual.ts'
 

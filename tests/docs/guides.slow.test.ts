@@ -12,9 +12,9 @@ import { explanationLines, figureLines, sentenceLines } from '../../cli/labs/wat
 import { Output } from '../../cli/shared/output.ts'
 import { Gossip } from '../../solutions/03-gossip/gossip.ts'
 import { findFailure } from '../../tools/bench/failures/find-failure.ts'
-import { createTempDir } from '../cli/support/fakes.ts'
 import { call, peerlab } from '../cli/support/peerlab.ts'
 import { blocksIn, blockUnder, commandsIn, peerlabArguments } from './support/manual.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const guide = 'docs/student-guide.md'
 const pages = ['student-guide', 'concepts', 'debugging', 'playground', 'presenting', 'workshop-plans']

@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectRoot } from '../../cli/shared/project.ts'
-import { createTempDir } from '../cli/support/fakes.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 test('the example incident is a complete lab that passes module check', () => {
   const cwd = createTempDir()

@@ -1,17 +1,16 @@
 /** Runs the plans that the manual offers for copying. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { resolvePresentation } from '../../cli/present/plan/presentation.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 import predictions from '../../labs/03-gossip/contract/predictions.json' with { type: 'json' }
 import { writeFiles } from '../cli/support/class.ts'
 import { call } from '../cli/support/peerlab.ts'
 import { measureOf } from '../support/deck-numbers.ts'
 import { blocksIn, blockUnder } from './support/manual.ts'
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab-recipes-'))
-afterAll(() => rmSync(dir, { recursive: true }))
+const dir = createTempDir()
 
 writeFileSync(join(dir, 'logo.png'), 'A logo')
 writeFileSync(join(dir, 'ours.md'), blockUnder('docs/presenting.md', 'Add your logo and slides', 'md'))

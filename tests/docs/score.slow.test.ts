@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { createTempDir } from '../cli/support/fakes.ts'
 import { call } from '../cli/support/peerlab.ts'
 import { blockUnder } from './support/manual.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const page = 'docs/gossipsub-scoring.md'
 const config = blockUnder(page, 'Write the file', 'json')

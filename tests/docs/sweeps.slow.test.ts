@@ -1,14 +1,14 @@
 /** Checks the sweep commands, output, and example files in docs/experiments.md. */
 import { engineVersion, Run } from '@peerlab/engine'
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { resultOf } from '../../cli/simulate/run/run-result.ts'
 import { finishedLine } from '../../cli/simulate/sweep/record.ts'
 import { call } from '../cli/support/peerlab.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const docs = resolve(import.meta.dirname, '..', '..', 'docs')
 const examples = join(docs, 'examples')
@@ -21,7 +21,7 @@ const { parseAllDocuments } = modules('yaml') as typeof import('yaml')
 let dir: string
 
 beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'peerlab-docs-'))
+  dir = createTempDir()
   const lines = [2, 3].map((fanout) => {
     const run = new Run({ scenario: 'gossip', seed: 1, parameters: { fanout } })
     run.finish()
@@ -29,8 +29,6 @@ beforeAll(() => {
   })
   writeFileSync(join(dir, 'input.jsonl'), `${lines.join('\n')}\n`)
 })
-
-afterAll(() => rmSync(dir, { recursive: true, force: true }))
 
 /** The fields that these tests read from a GitHub workflow or a Kubernetes resource. */
 interface Document {

@@ -1,6 +1,6 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { readManifests } from '../../cli/grading/lab/manifest.ts'
 import { checkTypes } from '../../cli/labs/check-types.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
@@ -9,6 +9,7 @@ import { updatedReadme } from '../../cli/labs/course/generated-readme.ts'
 import { readLabText } from '../../cli/labs/read-lab-text.ts'
 import { hasCodeBlock } from '../../course/labs/code-spans.ts'
 import { longLines } from '../../tools/labs/long-lines.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const labs = readManifests()
 
@@ -34,8 +35,7 @@ test('no answer leaves a type error', async () => {
   // The files have to be inside the project, so that they can import the engine.
   const parent = join(projectRoot, '.peerlab', 'cache')
   mkdirSync(parent, { recursive: true })
-  const dir = mkdtempSync(join(parent, 'hints-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir(parent)
   // `checkTypes` returns no errors if it can't run, so one file has an error on purpose.
   const names = new Map([["export const control: number = ''", 'control.ts']])
   for (const lab of labs.filter(({ files }) => files.length === 1)) {

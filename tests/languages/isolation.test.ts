@@ -5,9 +5,10 @@ import { afterEach, describe, expect, test, vi } from 'vitest'
 import { writeFiles } from '../../cli/grading/languages/compiler.ts'
 import { confinements, findConfinement, isWorking, unconfined } from '../../cli/grading/languages/confine.ts'
 import { compile, detectInDirectory, type Source } from '../../cli/grading/languages/index.ts'
-import { build, compiledLanguages, helloWith, labs, scratchDir, solutionOf } from './support.ts'
+import { build, compiledLanguages, helloWith, labs, solutionOf } from './support.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
-const scratch = scratchDir()
+const scratch = createTempDir()
 const secret = 'made_up_secret'
 const keyPath = join(scratch, 'key')
 const brokenPath = join(scratch, 'broken.rs')

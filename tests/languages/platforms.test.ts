@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { classroom50Files } from '../../cli/class/platforms/classroom50.ts'
 import { gradescopeFiles } from '../../cli/class/platforms/gradescope.ts'
 import type { PackageFiles } from '../../cli/class/platforms/package-files.ts'
@@ -21,7 +21,6 @@ import { compiledLanguages, labs, solutionOf } from './support.ts'
 const [hello] = labs as [(typeof labs)[number]]
 const lab = { ...hello, compilers: compiledLanguages }
 const bench = new Workbench()
-afterAll(() => bench.dispose())
 const place = (...path: readonly string[]): string => join(bench.folder, ...path)
 
 const [rust, go] = await Promise.all([findRust(), findGo()])

@@ -6,9 +6,10 @@ import { writeFiles } from '../../cli/grading/languages/compiler.ts'
 import { sdkDir, workFileOf, type CompiledLanguage } from '../../cli/grading/languages/language.ts'
 import { runTool } from '../../cli/grading/languages/run-tool.ts'
 import { projectFiles } from '../../cli/labs/languages/project-files.ts'
-import { compiledLanguages, labs, scratchDir, solutionOf } from './support.ts'
+import { compiledLanguages, labs, solutionOf } from './support.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
-const scratch = scratchDir()
+const scratch = createTempDir()
 
 /** One target directory serves every project, so that serde is built only once. */
 const env = { CARGO_TARGET_DIR: join(scratch, 'target'), CARGO_PROFILE_DEV_DEBUG: 'false', ...process.env }

@@ -8,11 +8,12 @@ import { foldersOf } from '../../cli/grading/lab/lab-folders.ts'
 import { writeFiles } from '../../cli/grading/languages/compiler.ts'
 import { compiledStarter, workFileOf } from '../../cli/grading/languages/index.ts'
 import { isRelease } from '../support/sample.ts'
-import { build, compiledLanguages, labs, scratchDir, solutionOf } from './support.ts'
+import { build, compiledLanguages, labs, solutionOf } from './support.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const grader = new Grader({ concurrency: 1 })
 afterAll(() => grader.close())
-const scratch = scratchDir()
+const scratch = createTempDir()
 
 /** Runs that reach each solution's failure handling, as well as its normal operation. */
 const parameters: Record<string, readonly NonNullable<RunSpec['parameters']>[]> = {

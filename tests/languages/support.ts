@@ -1,11 +1,6 @@
-import { mkdtempSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll } from 'vitest'
 import { foldersOf } from '../../cli/grading/lab/lab-folders.ts'
 import { findManifest, type Manifest } from '../../cli/grading/lab/manifest.ts'
 import { compile, detectInDirectory, type CompiledLanguage, type Source } from '../../cli/grading/languages/index.ts'
-import { removeFolder } from '../../cli/shared/remove-folder.ts'
 
 export const compiledLanguages = ['rust', 'go'] as const
 
@@ -30,11 +25,4 @@ export async function build(source: Source): Promise<{ module: Uint8Array; warni
   const result = await compile(source)
   if (result.kind === 'compiled') return result
   throw new Error(result.kind === 'rejected' ? result.output : JSON.stringify(result))
-}
-
-/** Returns a directory that's removed after the file's tests. */
-export function scratchDir(): string {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-languages-'))
-  afterAll(() => removeFolder(dir))
-  return dir
 }

@@ -9,10 +9,10 @@ import { planGrading } from '../../cli/class/plan-grading.ts'
 import { SandboxedGrader, type GradeRequest } from '../../cli/class/submission-grader.ts'
 import type { LabReport } from '../../cli/grading/report.ts'
 import { Output } from '../../cli/shared/output.ts'
-import { createTempDir } from '../cli/support/fakes.ts'
 import { peerlab } from '../cli/support/peerlab.ts'
 import { sample } from '../support/sample.ts'
 import { copyRelease, newFiles, releases } from './releases.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const reports = new Map<string, Promise<LabReport>>()
 

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { Grader } from '../../cli/grading/grader.ts'
-import { createTempDir } from '../cli/support/fakes.ts'
 import { corrections, listDistinctWork } from './released-work.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const grader = new Grader({ concurrency: 1 })
 afterAll(() => grader.close())

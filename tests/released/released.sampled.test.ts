@@ -1,10 +1,9 @@
 /** Checks backward compatibility with the names, links, and stored data of each released version. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fromLink, Run, type RunSpec } from '@peerlab/engine'
 import { parse } from 'csv-parse/sync'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { parse as parseYaml } from 'yaml'
 import { ProgressFile, type Progress } from '../../cli/labs/progress.ts'
 import { SweepResults } from '../../cli/simulate/sweep/sweep-results.ts'
@@ -12,6 +11,7 @@ import { peerlab } from '../cli/support/peerlab.ts'
 import { sample } from '../support/sample.ts'
 import { copyRelease, newFiles, releases } from './releases.ts'
 import { namesMissingFrom, readSurface, type Surface } from './surface.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const surface = readSurface()
 
@@ -33,10 +33,9 @@ describe.each(releases)('compatibility with release %s', (release) => {
   // Work on a copy, because resuming a class writes to its directory.
   let dir: string
   beforeAll(() => {
-    dir = mkdtempSync(join(tmpdir(), 'peerlab-released-'))
+    dir = createTempDir()
     copyRelease(release, dir)
   })
-  afterAll(() => rmSync(dir, { recursive: true, force: true }))
   const read = (file: string): string => readFileSync(join(dir, file), 'utf8')
   const readLines = (file: string): string[] => read(file).trim().split('\n')
   const newPaths = [...newFiles(release).keys()]

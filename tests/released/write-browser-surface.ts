@@ -3,20 +3,19 @@
  * and slides/, for the releases whose authors imported by path. It never removes a member.
  */
 import { execFileSync } from 'node:child_process'
-import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { globSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../../cli/shared/project.ts'
 import { isOnNewComponent, readMembers, readSnapshot, snapshotFile, withoutMarker } from './browser-surface.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const snapshot = readSnapshot()
 
 for (const commit of process.argv.slice(2)) {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-release-'))
+  const dir = createTempDir()
   execFileSync('git', ['archive', '--output', join(dir, 'sources.tar'), commit, 'ui', 'slides'], { cwd: projectRoot })
   execFileSync('tar', ['-xf', 'sources.tar'], { cwd: dir })
   record(dir, '{ui,slides}/**/*.{ts,vue,css}')
-  rmSync(dir, { recursive: true })
 }
 record(projectRoot, 'ui/public/*.ts')
 

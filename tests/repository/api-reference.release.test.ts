@@ -1,14 +1,14 @@
 /** Checks that the API reference builds without warnings and loads no external resources. */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const root = path.join(import.meta.dirname, '..', '..')
 const typedoc = path.join(root, 'node_modules', 'typedoc', 'bin', 'typedoc')
-const out = mkdtempSync(path.join(tmpdir(), 'peerlab-api-'))
+const out = createTempDir()
 
 let output = ''
 let pages: readonly { readonly name: string; readonly text: string }[] = []
@@ -22,8 +22,6 @@ beforeAll(async () => {
     .filter((name) => /\.(?:html|css|js)$/.test(name))
     .map((name) => ({ name, text: readFileSync(path.join(out, name), 'utf8') }))
 }, 300_000)
-
-afterAll(() => rmSync(out, { recursive: true, force: true }))
 
 describe('the API reference', () => {
   test('builds from the doc comments without warnings', () => {

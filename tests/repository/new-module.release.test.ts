@@ -3,15 +3,15 @@
  * tests/new-module to a copy of the project and run the same checks that apply to every other module.
  */
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { copyProject } from '../support/copy-project.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const root = join(import.meta.dirname, '..', '..')
-const copy = mkdtempSync(join(tmpdir(), 'peerlab-module-'))
+const copy = createTempDir()
 let warning: string
 let generated: string
 
@@ -22,8 +22,6 @@ beforeAll(() => {
   warning = spawnSync(process.execPath, ['cli/bin/peerlab.js', '--version'], options).stderr
   generated = execFileSync(process.execPath, ['tools/generate.ts'], options)
 })
-
-afterAll(() => rmSync(copy, { recursive: true, force: true }))
 
 async function run(...args: readonly string[]): Promise<string> {
   const result = promisify(execFile)(process.execPath, args, {

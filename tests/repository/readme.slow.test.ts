@@ -3,8 +3,8 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { pictures } from '../../tools/screenshots/pictures.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 import manifest from '../../package.json' with { type: 'json' }
-import { createTempDir } from '../cli/support/fakes.ts'
 import { call, peerlab } from '../cli/support/peerlab.ts'
 
 const root = resolve(import.meta.dirname, '..', '..')

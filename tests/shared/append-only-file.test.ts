@@ -2,14 +2,14 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
 import { appendLine, ChangeLog, readLog } from '../../shared/append-only-file.ts'
-import { tempDir } from '../cli/support/network.ts'
 import { mockDisk } from '../support/mock-disk.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const format = { peerlab: 'test', version: 2 }
 const records = ['one', 'twö', 'three']
 const bytes = Buffer.from([JSON.stringify(format), ...records, ''].join('\n'))
 let path: string
-beforeEach(() => void (path = join(tempDir(), 'test.log')))
+beforeEach(() => void (path = join(createTempDir(), 'test.log')))
 
 /** Returns a function that adds a record and says whether it was saved. */
 function openLog(file: string): (record: string) => boolean {

@@ -1,9 +1,8 @@
 /** Checks that every command reads the same text regardless of how an editor or shell encoded the file. */
 import { findScenario } from '@peerlab/engine'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { unsharded } from '../../cli/shared/batch/shard.ts'
 import { decodeText } from '../../shared/decode-text.ts'
 import { readKey } from '../../cli/grading/key.ts'
@@ -18,9 +17,9 @@ import { finishedLine } from '../../cli/simulate/sweep/record.ts'
 import { ResultFile } from '../../cli/simulate/sweep/result-file.ts'
 import { unpack } from '../../apps/practice/lab-archive.ts'
 import { cases, fc } from '../support/fast-check.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-saved-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 const path = join(folder, 'saved')
 const withWindowsLines = (text: string): string => text.replaceAll('\n', '\r\n')

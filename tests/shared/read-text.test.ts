@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { fileKinds, megabyte, structureLimits } from '../../shared/file-limits.ts'
 import { readText } from '../../shared/read-text.ts'
-import { createTempDir } from '../cli/support/fakes.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const note = { noun: 'note', maxBytes: megabyte }
 

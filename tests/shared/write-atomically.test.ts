@@ -2,7 +2,7 @@ import { chmodSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { writeAtomically } from '../../shared/write-atomically.ts'
-import { createTempDir } from '../cli/support/fakes.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 test.skipIf(process.platform === 'win32').each([
   ['keeps a private mode', 0o600, {}, 0o600],

@@ -3,9 +3,7 @@
  * definitions, so new ones are covered automatically.
  */
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { writeReport } from '../../cli/present/room/report-room.ts'
@@ -20,6 +18,7 @@ import { schemaOfEntry } from '../../stage/protocol/valid-entry.ts'
 import { cases, fc } from '../support/fast-check.ts'
 import { anyJson, jsonLike } from './support/fuzz-json.ts'
 import { openRoom } from './support/room.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 
 const lab = '00-hello'
 
@@ -120,13 +119,10 @@ async function send(url: string, cookie: string, { method, path, headers, body, 
 }
 
 test('no sequence of messages and requests breaks the server, the saved session, a restart, or the report', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'peerlab-fuzz-'))
+  const directory = createTempDir()
   const file = join(directory, 'room.jsonl')
   const logged = vi.spyOn(console, 'error').mockImplementation(() => {})
-  onTestFinished(() => {
-    logged.mockRestore()
-    rmSync(directory, { recursive: true, force: true })
-  })
+  onTestFinished(() => logged.mockRestore())
 
   // Each round restarts the server on the file that the earlier rounds left behind.
   for (const [i, steps] of fc.sample(round, cases(20)).entries()) {

@@ -1,7 +1,14 @@
-import { afterEach } from 'vitest'
+import { afterAll, afterEach, beforeEach } from 'vitest'
 import { assertNoRefusedConnections } from './guard-connections.ts'
+import { removeTempDirs } from './temp-dir.ts'
 
 afterEach(assertNoRefusedConnections)
+afterAll(removeTempDirs)
+
+beforeEach(({ task, onTestFinished }) => {
+  const cwd = process.cwd()
+  if (!task.concurrent) onTestFinished(() => process.chdir(cwd))
+})
 
 /**
  * Clears the environment variables that change how the CLI behaves, so that a test has the same result in every shell

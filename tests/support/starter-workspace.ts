@@ -1,19 +1,10 @@
 /** Global setup that writes a workspace in which nobody has begun a lab. See isolate-user-state.ts. */
-import {
-  copyFileSync,
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { copyFileSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { TestProject } from 'vitest/node'
 import { starterNames, type Manifest } from '../../course/labs/manifest.ts'
 import { findStarter } from '../../course/labs/starter.ts'
+import { createTempDir, removeTempDirs } from './temp-dir.ts'
 
 declare module 'vitest' {
   export interface ProvidedContext {
@@ -25,11 +16,11 @@ declare module 'vitest' {
 const root = join(import.meta.dirname, '..', '..')
 
 export function setup({ provide }: TestProject): () => void {
-  const parent = mkdtempSync(join(realpathSync(tmpdir()), 'peerlab-tests-'))
+  const parent = createTempDir()
   const workspace = join(parent, 'workspace')
   for (const manifest of globSync('labs/*/manifest.json', { cwd: root })) copyLab(dirname(manifest), workspace)
   provide('starterWorkspace', workspace)
-  return () => rmSync(parent, { recursive: true, force: true })
+  return removeTempDirs
 }
 
 function copyLab(lab: string, workspace: string): void {

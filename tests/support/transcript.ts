@@ -45,6 +45,20 @@ export function expectMessages(dir: string, name: string, messagesFor: (input: s
   })
 }
 
+/**
+ * Makes output the same on every machine. Each of `paths` becomes its name in angle brackets, and Windows' separators
+ * and `npx.cmd` become `/` and `npx`.
+ */
+export function normalizePaths(text: string, paths: { readonly [name: string]: string } = {}): string {
+  const longestFirst = Object.entries(paths).sort(([, a], [, b]) => b.length - a.length)
+  for (const [name, path] of longestFirst) text = text.replaceAll(path, `<${name}>`)
+  if (process.platform !== 'win32') return text
+  return text.replace(windowsPath, (path) => path.replaceAll('\\', '/')).replace(/\b(np[mx])\.cmd(?= )/g, '$1')
+}
+
+/** Other backslashes are escapes, so a path has to start in a known directory, or end with a file's extension. */
+const windowsPath = /(?:<\w+>|\.peerlab|\b(?:labs|slides|solutions))\\\S*|(?:[\w.-]+\\)+[^\W_][\w.-]*\.[a-z]+\b/g
+
 export const oneLine = (text: string): string => text.trimEnd().replaceAll('\n', ' ↵ ')
 
 /** Some messages list every scenario or lab, and a new module shouldn't change their snapshots. */

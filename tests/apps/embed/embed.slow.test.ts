@@ -13,7 +13,7 @@ import { readRun } from '../../../apps/embed/read-run.ts'
 import { withoutFunctions, type SimulatorReadyMessage } from '../../../apps/embed/simulator-messages.ts'
 import { embedCode } from '../../../ui/player/run-link.ts'
 import type { PlayerResponse, PlayerRequest } from '../../../ui/player/messages.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const spec: RunSpec = { scenario: 'gossip', seed: 7, parameters: { size: 12 }, actions: [] }
 

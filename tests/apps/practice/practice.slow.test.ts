@@ -1,10 +1,9 @@
 /** Tests the practice site's logic without a DOM: downloads, saved work, and compiling by the grader's rules. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { readLink } from '@peerlab/engine'
 import { strToU8, unzipSync, zipSync } from 'fflate'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { diskFolder } from '../../../cli/grading/submission/entries.ts'
 import { readLabSubmissions } from '../../../cli/class/submissions/read-lab-submissions.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
@@ -18,10 +17,10 @@ import { WorkStore } from '../../../ui/labs/code/work-store.ts'
 import { strings } from '../../../apps/practice/strings.ts'
 import { workStorageKey, type Work } from '../../../ui/labs/code/work.ts'
 import { cases, fc } from '../../support/fast-check.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const manifests = readManifests()
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-practice-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 /** Extracts an archive to disk, as a student or instructor would. */
 function extract(archive: Uint8Array, name: string): void {

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { runNpm } from '../../../cli/shared/run-npm.ts'
-import { createTempDir } from '../support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /** Every clone has the same lockfile, so npm generates it only once. */
 let lockfile: Buffer | undefined

@@ -4,9 +4,9 @@ import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { linkBundledNode } from '../../../cli/setup/link-bundled-node.js'
+import { createTempDir } from '../../support/temp-dir.ts'
 import manifest from '../../../cli/package.json' with { type: 'json' }
 import runtime from '../../../cli/runtime/package.json' with { type: 'json' }
-import { createTempDir } from '../support/fakes.ts'
 import { launcher, peerlab, start } from '../support/peerlab.ts'
 
 describe('the launcher', () => {

@@ -3,9 +3,9 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 import project from '../../../package.json' with { type: 'json' }
 import { writeFiles } from '../support/class.ts'
-import { createTempDir } from '../support/fakes.ts'
 
 const sources = [
   'bin/prepare.js',

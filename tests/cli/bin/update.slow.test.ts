@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
-import { createTempDir } from '../support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const script = join(projectRoot, 'cli', 'bin', 'update.js')
 const solved = 'labs/07-nat/punch.ts'

@@ -1,8 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { assignedSeed } from '@peerlab/engine/judging'
-import { afterAll, expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { createSeedLookup } from '../../../cli/class/assigned-seeds.ts'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { ClassState, stateFile } from '../../../cli/class/history/state.ts'
@@ -11,9 +9,9 @@ import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { regradeClass } from '../../../cli/class/regrade-class.ts'
 import { platformStudents } from '../../../cli/grading/formats/platform-students.ts'
 import { captureOutput, filesOf, writeFiles } from '../support/class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab-seeds-'))
-afterAll(() => rmSync(dir, { recursive: true }))
+const dir = createTempDir()
 
 test('class grade requires the seed that class seeds lists', async () => {
   const code = 'export class EdgeNode {}\nexport function diagnosis() { return { seed: 1004 } }'

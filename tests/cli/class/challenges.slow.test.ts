@@ -8,7 +8,7 @@ import { SandboxedGrader } from '../../../cli/class/submission-grader.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { atRevision, revisionsOf } from '../../../cli/grading/lab/revisions.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
-import { createTempDir } from '../support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test("a challenge file is graded with its parent lab, and isn't mistaken for another lab or a newer lab solution", async () => {
   const files = {

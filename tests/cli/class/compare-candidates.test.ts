@@ -5,8 +5,9 @@ import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { SandboxedGrader } from '../../../cli/class/submission-grader.ts'
 import type { Key } from '../../../cli/grading/key.ts'
 import { captureOutput, filesOf, keywordGrader, writeFiles } from '../support/class.ts'
-import { createTempDir, restoreAfterEach } from '../support/fakes.ts'
+import { restoreAfterEach } from '../support/fakes.ts'
 import { gossip, gossipWith, writeClass, type Files } from '../support/graded-class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 restoreAfterEach()
 

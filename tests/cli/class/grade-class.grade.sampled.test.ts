@@ -1,6 +1,5 @@
 /** Tests interrupted, sharded, and repeated grading with a fake grader that runs no code. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
@@ -11,13 +10,14 @@ import { regradeClass } from '../../../cli/class/regrade-class.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { filesOf, keywordGrader, captureOutput, writeFiles, type KeywordGrader } from '../support/class.ts'
 import { isRelease } from '../../support/sample.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 let folder: string
 const at = (name: string): string => join(folder, name)
 const names = ['ann', 'bob', 'cem', 'dan', 'eve', '=fay', 'g h']
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-class-test-'))
+  folder = createTempDir()
   for (const [i, name] of names.entries()) {
     const text = ['deliver', 'spread', 'once', 'ttl', 'fanout', 'repair'].slice(0, i).join(' ')
     writeFiles(at('submissions'), {
@@ -29,7 +29,6 @@ beforeEach(() => {
 
 afterEach(() => {
   process.exitCode = undefined // An interrupted command sets the exit code.
-  rmSync(folder, { recursive: true, force: true })
 })
 
 interface GradeRun {

@@ -1,8 +1,7 @@
 /** Tests the output, exit codes, and input validation of the class commands. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { Lock } from '../../../cli/shared/batch/lock.ts'
 import type { ClassSettings } from '../../../cli/class/grades/class-settings.ts'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
@@ -20,11 +19,11 @@ import { filesOf, gossip, keywordGrader, captureOutput, reportOf } from '../supp
 import { writeOldClass } from '../support/old-class.ts'
 import { labSubmissionOf, formatError, range, errorTextOf, studentOf } from '../support/class-data.ts'
 import { withOverrides, writeClass, type OptionOverrides } from '../support/graded-class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 let folder: string
 const at = (...path: string[]): string => join(folder, ...path)
-beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'peerlab-commands-'))))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => void (folder = createTempDir()))
 
 /** Runs a command and asserts that it leaves no lock file or signal listener behind. */
 async function run(command: (context: Context) => unknown) {

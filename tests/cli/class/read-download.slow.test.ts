@@ -1,8 +1,5 @@
 /** Tests how a download and a roster are turned into submission owners and times. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { checkDownloads } from '../../../cli/class/check-download.ts'
 import { parseLabList } from '../../../cli/class/parse-options.ts'
 import { readDownload, type DownloadOptions } from '../../../cli/class/read-download.ts'
@@ -12,12 +9,12 @@ import { buildTerm } from '../../../cli/class/term/build-term.ts'
 import { settingsOf } from '../support/class-data.ts'
 import { parseRoster } from '../../../cli/class/roster/roster.ts'
 import { gossip, writeFiles } from '../support/class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const next = { ...gossip, id: 'next', files: ['next.ts'], exports: ['Next'] }
 
 async function collect(files: string[] | Record<string, string>, roster?: string, more: Partial<DownloadOptions> = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-gather-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTempDir()
   writeFiles(folder, Array.isArray(files) ? Object.fromEntries(files.map((path) => [path, path])) : files)
   const download = await readDownload(folder, {
     ...{ manifests: [gossip, next], labsSpecified: false, due: null, late: null, zone: undefined },

@@ -7,7 +7,7 @@ import { readFiles } from '../../../cli/simulate/arena/read-files.ts'
 import { serialize } from '../../../cli/grading/sandbox/serialize.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 import { gossip, writeFiles } from '../support/class.ts'
-import { createTempDir } from '../support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test('names each player after its file or directory, and numbers duplicate names', async () => {
   const folder = createTempDir()

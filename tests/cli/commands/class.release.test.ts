@@ -4,9 +4,9 @@ import { parse } from 'csv-parse/sync'
 import { expect, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { writeFiles } from '../support/class.ts'
-import { createTempDir } from '../support/fakes.ts'
 import { peerlab, start, waitForExit } from '../support/peerlab.ts'
 import { until } from '../support/until.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const hello = (body: string): string => `import type { Address, Host, Message, Protocol } from '@peerlab/engine/lab'
 export class Hello implements Protocol<Message> {

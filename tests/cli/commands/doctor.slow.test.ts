@@ -12,7 +12,8 @@ import { checkWatching } from '../../../cli/setup/doctor/check-watching.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
 import { cases, fc } from '../../support/fast-check.ts'
-import { createTempDir, fakePorts } from '../support/fakes.ts'
+import { fakePorts } from '../support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 let root: string
 

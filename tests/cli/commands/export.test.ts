@@ -1,30 +1,19 @@
 import { once } from 'node:events'
-import fs, {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
+import fs, { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { OutputFile } from '../../../cli/shared/output-file.ts'
 import { call } from '../support/peerlab.ts'
 import { close } from '../support/ports.ts'
 import { replaceBuiltin } from '../support/replace-builtin.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 let folder: string
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab ausgäbe '))
+  folder = createTempDir()
 })
-
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Until the test ends, the disk fills up halfway through each write. */
 function fillDisk(): void {

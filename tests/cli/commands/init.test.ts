@@ -12,9 +12,11 @@ import { slidesTsconfig, tsconfig, workspaceFiles } from '../../../cli/labs/work
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { blobId, starterText } from '../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
+import { normalizePaths } from '../../support/transcript.ts'
 import slides from '../../../slides/package.json' with { type: 'json' }
 import { filesOf, gossip, writeFiles } from '../support/class.ts'
-import { createTempDir, cliErrorOf, restoreAfterEach } from '../support/fakes.ts'
+import { cliErrorOf, restoreAfterEach } from '../support/fakes.ts'
 import { terminal } from '../support/terminal.ts'
 import { beginWithLabs, inWorkspace, runCli, workspace } from '../support/workspace.ts'
 
@@ -44,9 +46,8 @@ describe('a new module', () => {
     expect(readdirSync(join(folder, '.peerlab', 'starters'))).toEqual([blob])
     expect(files).toHaveProperty(['slides/my-2-hops/slides.md'])
     expect(files).toHaveProperty(['package.json'])
-    const text = out
+    const text = normalizePaths(out, { dir: folder })
       .replace(/(?<=Select it: +)\S.*PEERLAB_WORKSPACE.*/, '<set PEERLAB_WORKSPACE>')
-      .replace(folder, '<dir>')
       .replace(/node .*?peerlab\.js"?/g, '<peerlab>')
     await expect(text).toMatchFileSnapshot('snapshots/module-new.txt')
   })

@@ -1,17 +1,16 @@
 /** Runs the real type checker, and `lab watch` as a process. The tests in labs/ cover the details. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { checkTypes } from '../../../cli/labs/check-types.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
-import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { waitForExit, start } from '../support/peerlab.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const workspace = mkdtempSync(join(tmpdir(), 'peerlab student '))
-afterAll(() => rmSync(workspace, { recursive: true, force: true }))
+const workspace = createTempDir()
 
 const file = join(workspace, 'labs', '00-hello', 'hello.ts')
 const solution = readFileSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), 'utf8')
@@ -26,7 +25,7 @@ afterEach(() => {
 
 describe('peerlab lab', () => {
   test('type errors are reported with their line numbers', async () => {
-    const folder = mkdtempSync(join(projectRoot, 'node_modules', 'types of a lab '))
+    const folder = createTempDir(join(projectRoot, 'node_modules'))
     const source = [
       "import type { Host } from '@peerlab/engine/lab'",
       'export const many = (host: Host) => host.neighbors.map(String)',
@@ -37,17 +36,13 @@ describe('peerlab lab', () => {
       'export function greet(host: Host) { for (const peer of host.neighbors) host.send(peer, { type: "hi" }) }',
       'export const others = (host: Host) => [...host.neighbors.filter((peer) => host.neighbors.includes(peer))]',
     ]
-    try {
-      writeFileSync(join(folder, 'lab.ts'), source.join('\n'))
-      expect(await checkTypes(folder, ['lab.ts'], new AbortController().signal)).toEqual([
-        "lab.ts:2: Property 'map' does not exist on type 'AddressList'. " +
-          'Convert it to an array first: Array.from(host.neighbors)',
-        expect.stringMatching(/^lab.ts:4: .* type 'Data'\. Copy an object with \{ \.\.\.entry \}/),
-        expect.stringContaining("lab.ts:6: Cannot find name 'document'"),
-      ])
-    } finally {
-      rmSync(folder, { recursive: true })
-    }
+    writeFileSync(join(folder, 'lab.ts'), source.join('\n'))
+    expect(await checkTypes(folder, ['lab.ts'], new AbortController().signal)).toEqual([
+      "lab.ts:2: Property 'map' does not exist on type 'AddressList'. " +
+        'Convert it to an array first: Array.from(host.neighbors)',
+      expect.stringMatching(/^lab.ts:4: .* type 'Data'\. Copy an object with \{ \.\.\.entry \}/),
+      expect.stringContaining("lab.ts:6: Cannot find name 'document'"),
+    ])
   })
 
   test(

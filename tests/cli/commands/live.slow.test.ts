@@ -1,24 +1,20 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { call, waitForExit, launcher, peerlab, start } from '../support/peerlab.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const live = ['live', 'gossip']
 const root = resolve(import.meta.dirname, '..', '..', '..')
-const workspaces: string[] = []
-
-afterAll(() => workspaces.forEach((folder) => rmSync(folder, { recursive: true })))
 
 /** Creates a workspace whose gossip lab contains this code. */
 function workspaceWith(text: string): string {
-  const workspace = mkdtempSync(join(tmpdir(), 'peerlab-live-'))
-  workspaces.push(workspace)
+  const workspace = createTempDir()
   cpSync(labsFolder, join(workspace, 'labs'), { recursive: true })
   writeFileSync(join(workspace, 'labs', '03-gossip', 'gossip.ts'), text)
   return workspace

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { canCreateNamespaces, linkedHosts } from '../support/namespaces.ts'
-import { tempDir } from '../support/network.ts'
 import { startNode } from '../support/node-process.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const flagsFor = (name: string): string[] => ['--built-in', '--name', name, '--data', tempDir()]
+const flagsFor = (name: string): string[] => ['--built-in', '--name', name, '--data', createTempDir()]
 
 test.skipIf(!canCreateNamespaces)(
   'exchanges posts between namespaces with 5% loss and 50 ms of delay, and resumes after kill -9',

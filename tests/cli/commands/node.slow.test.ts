@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { tempDir } from '../support/network.ts'
 import { startNode } from '../support/node-process.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const flagsFor = (name: string): string[] => ['--built-in', '--name', name, '--data', tempDir()]
+const flagsFor = (name: string): string[] => ['--built-in', '--name', name, '--data', createTempDir()]
 
 test('listens on loopback by default, and accepts a node from the same computer', async () => {
   const ada = startNode([...flagsFor('Ada'), '--listen', '0'])

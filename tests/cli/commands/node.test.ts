@@ -2,14 +2,14 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { withTimeout } from '../../../network/host/local-program.ts'
-import { tempDir } from '../support/network.ts'
 import { call } from '../support/peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test.each([
   ['another process is using the directory', 'peerlab-node.pid', String(process.ppid), '--data <dir>'],
   ['the key is damaged', 'node.key', 'abc', 'Restore the file'],
 ])("doesn't start if %s", async (_condition, file, content, fix) => {
-  const dir = tempDir()
+  const dir = createTempDir()
   writeFileSync(join(dir, file), content)
   expect(await call(['node', '--built-in', '--data', dir])).toMatchObject({
     code: 3,

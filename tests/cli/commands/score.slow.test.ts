@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { exampleConfig } from '../../../cli/simulate/score/example.ts'
 import { writeFiles } from '../support/class.ts'
 import { expectCommands } from '../support/commands.ts'
-import { createTempDir } from '../support/fakes.ts'
 import { call } from '../support/peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test('reports a simulated problem, with a link that reproduces it', async () => {
   const cwd = createTempDir()

@@ -1,19 +1,13 @@
 /** Tests the real `peerlab sweep` when it's interrupted, killed, and resumed. */
 import { engineVersion, Run } from '@peerlab/engine'
-import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { appendFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { call, waitForExit, start, type CommandResult } from '../support/peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-let folder: string
-
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-sweep-'))
-})
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 /** 300 runs, some of which never reach every node. */
 const sweep = ['sweep', 'gossip', '--set', 'fanout=1..6', '--set', 'size=50', '--seeds', '1..50']

@@ -1,11 +1,9 @@
 /** Runs the bundler's child process code inside the test process. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { BundleMessage, BundleRequest } from '../../../cli/grading/bundle-process.ts'
 import { stepCounterName } from '../../../cli/grading/sandbox/step-name.ts'
 import { writeFiles } from '../support/class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 // Intercept the listener, because this process's real IPC messages belong to the test runner.
 const on = vi.spyOn(process, 'on').mockReturnValue(process)
@@ -14,8 +12,7 @@ const onRequest = on.mock.calls.find(([event]) => event === 'message')![1] as (r
 on.mockRestore()
 
 async function bundle(source: string, isCounted: boolean): Promise<BundleMessage> {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-bundle-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir()
   writeFiles(dir, { 'a.ts': source, 'x/@noble/own.ts': 'export function own() {}' })
   const send = Reflect.get(process, 'send')
   const messages: BundleMessage[] = []

@@ -1,19 +1,15 @@
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { Grader } from '../../../cli/grading/grader.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import type { TaskVerdict } from '../../../cli/grading/report.ts'
-import { removeFolder } from '../../../cli/shared/remove-folder.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-diagrams-'))
+const folder = createTempDir()
 const grader = new Grader({ concurrency: 1 })
-afterAll(async () => {
-  await grader.close()
-  removeFolder(folder)
-})
+afterAll(() => grader.close())
 
 test("a diagram names the send's line in a helper file, and leaves the report as it is", async () => {
   const solution = readFileSync(join(foldersOf('00-hello').solution, 'hello.ts'), 'utf8')

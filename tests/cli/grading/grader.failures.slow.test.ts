@@ -2,15 +2,14 @@
  * When a process or thread fails, the grader must find the cause. Only a failure caused by the submission may affect
  * the grade.
  */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { availableParallelism, tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { availableParallelism } from 'node:os'
+import { describe, expect, test, vi } from 'vitest'
 import { Grader, type GraderOptions, type Submission } from '../../../cli/grading/grader.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { gossip, writeFiles } from '../support/class.ts'
 import { onFakeMachine, question, type Machine } from '../support/fake-machine.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const folder = foldersOf(gossip.id).solution
 const tasks = ['deliver', 'spread']
@@ -216,8 +215,7 @@ test("the grader passes the hidden-test key to its worker thread, but the report
 
 test('the grader adds a hint only if a semicolon is missing', () =>
   onFakeMachine(async (machine) => {
-    const dir = mkdtempSync(join(tmpdir(), 'peerlab-failures-'))
-    onTestFinished(() => rmSync(dir, { recursive: true }))
+    const dir = createTempDir()
     expect(statusesOf(await grade(machine, { folder: dir }))).toBe('missing missing')
     expect(machine.started).toEqual([])
     const message = 'TypeError: b is not a function, at gossip.ts:1'

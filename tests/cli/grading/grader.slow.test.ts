@@ -1,24 +1,23 @@
 /** The grader must return a complete report, no matter what a submission does. */
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { Grader, type Submission } from '../../../cli/grading/grader.ts'
 import type { LabReport, TaskReport } from '../../../cli/grading/report.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { waitForExit, start } from '../support/peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const manifest = findManifest('03-gossip')
 const solution = readFileSync(join(foldersOf('03-gossip').solution, 'gossip.ts'), 'utf8')
 
 let dir = ''
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'peerlab judge '))
+  dir = createTempDir()
 })
-afterEach(() => rmSync(dir, { recursive: true, force: true }))
 
 /** The tests share one grader, because each new one would have to load the checks again. */
 const grader = new Grader()

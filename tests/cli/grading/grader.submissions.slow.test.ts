@@ -1,23 +1,20 @@
 /** These tests share one grader, to verify that no state leaks from one submission into the next. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Grader, type Submission } from '../../../cli/grading/grader.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { gossip } from '../support/class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const key = { bytes: new Uint8Array(32).fill(7), id: '01234567' }
 let dir: string
 let grader: Grader
 beforeAll(() => {
-  dir = mkdtempSync(join(tmpdir(), 'peerlab-submissions-'))
+  dir = createTempDir()
   grader = new Grader({ key, concurrency: 1 })
 })
-afterAll(async () => {
-  await grader.close()
-  rmSync(dir, { recursive: true, force: true })
-})
+afterAll(() => grader.close())
 
 const solution = readFileSync(join(foldersOf(gossip.id).solution, 'gossip.ts'), 'utf8')
 const notGraded = { status: 'missing', message: 'the grader returned no result for this task' }

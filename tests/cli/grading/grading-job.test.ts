@@ -1,12 +1,12 @@
 /** The way that tasks are distributed among runners must not affect the report. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { GradingJob, describeMissingFile } from '../../../cli/grading/grading-job.ts'
 import type { TaskVerdict } from '../../../cli/grading/report.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { cases, fc } from '../../support/fast-check.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const manifest = findManifest('03-gossip')
 const tasks = manifest.tasks.map(({ id }) => id)
@@ -128,8 +128,7 @@ test("discards a retried task's earlier output and truncates output at 4,000 cha
 })
 
 test("the error for a missing lab file lists up to eight of the submission's non-hidden files", () => {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-missing-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTempDir()
   for (const path of [folder, join(folder, 'nowhere')])
     expect(describeMissingFile(path, 'a.ts')).toBe("couldn't find a.ts (the directory is empty)")
   for (const name of ['.git', ...'123456789']) writeFileSync(join(folder, name), '')

@@ -1,7 +1,6 @@
 /** Helpers that run code in a real sandbox, which is disposed of when the test finishes. */
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import type { Subject } from '@peerlab/engine/judging'
@@ -11,6 +10,7 @@ import { createSandboxCaller, type Connection } from '../../../cli/grading/sandb
 import { RemoteSubject } from '../../../cli/grading/sandbox/remote-subject.ts'
 import { hasNamedPipes, Sandbox } from '../../../cli/grading/sandbox/sandbox.ts'
 import { bundleScript } from '../../../compiler/labs/bundle.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /** The console output of the most recent sandbox. */
 export let printed = ''
@@ -28,8 +28,7 @@ export async function isolated(dir: string, file: string, usePipes = hasNamedPip
 export const isolatedSource = (source: string): Promise<Subject> => isolated(folderWith('lab.ts', source), 'lab.ts')
 
 export function folderWith(file: string, source: string): string {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab lab '))
-  onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
+  const dir = createTempDir()
   writeFileSync(join(dir, file), source)
   return dir
 }

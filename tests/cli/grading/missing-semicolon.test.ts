@@ -1,12 +1,11 @@
 /** A line that starts with ( or [ continues the previous statement, and the resulting error doesn't mention that. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { findSemicolonHint } from '../../../cli/grading/missing-semicolon.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab semicolon '))
-afterAll(() => rmSync(dir, { recursive: true, force: true }))
+const dir = createTempDir()
 
 function explain(source: string, message: string, { line = 1, file = 'gossip.ts', errorName = 'TypeError' } = {}) {
   writeFileSync(join(dir, 'gossip.ts'), source)

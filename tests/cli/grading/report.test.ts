@@ -1,8 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { countSteps } from '../../../cli/grading/count-steps.ts'
 import { readKey } from '../../../cli/grading/key.ts'
 import { classifySandboxFailure } from '../../../cli/grading/sandbox-failure.ts'
@@ -11,6 +10,7 @@ import type { TaskVerdict } from '../../../cli/grading/report.ts'
 import { showIsolation, showReport } from '../../../cli/labs/show-report.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { gossip, captureOutput, reportOf } from '../support/class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test('awards points only for passing tasks, whatever the order of the verdicts', () => {
   const statuses = fc.constantFrom('passed', 'failed', 'timed-out', 'crashed', 'missing', undefined)
@@ -120,8 +120,7 @@ test('countSteps counts every call and loop iteration without changing the resul
 })
 
 test('readKey trims whitespace and requires at least 16 bytes', () => {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-key-'))
-  onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
+  const dir = createTempDir()
   const keyOf = (text: string) => {
     writeFileSync(join(dir, 'key'), text)
     return readKey(join(dir, 'key'))

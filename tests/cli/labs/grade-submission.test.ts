@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Grader } from '../../../cli/grading/grader.ts'
 import { gradeFiles, withChallenge } from '../../../cli/labs/grade-submission.ts'
-import { tempDir } from '../support/network.ts'
 import { gossip, reportOf, writeFiles } from '../support/class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test("a report on Rust code uses Rust's terms", async () => {
   const report = reportOf(gossip, [{ task: 'deliver', status: 'timed-out', message: 'infinite loop in onTimer' }])
@@ -22,7 +22,7 @@ async function gradeTwoVersions({ hasKey }) {
       return reportOf(manifest, task === 'bronze' ? [{ task, status: 'passed', measured: [] }] : [])
     },
   })
-  const dir = tempDir()
+  const dir = createTempDir()
   const version = (task) => `export class Broadcast {}\nexport const passes = '${task}'`
   writeFiles(dir, { 'a/broadcast.ts': version('nothing'), 'b/broadcast.ts': version('bronze') })
   const publicGrader = graderNamed('public')

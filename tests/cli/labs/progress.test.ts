@@ -1,14 +1,4 @@
-import {
-  appendFileSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { resolveLab } from '../../../cli/labs/resolve-lab.ts'
@@ -19,19 +9,17 @@ import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 import { saveBrowserProgress } from '../../../course/labs/browser-progress.ts'
 import { readLabProgress } from '../../../stage/labs/lab-progress.ts'
 import { gossip } from '../support/class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 let dir: string
 let progress: ProgressFile
 beforeEach(() => {
   let minute = 10
   vi.spyOn(Date.prototype, 'toISOString').mockImplementation(() => `2026-12-21T10:${minute++}:00.000Z`)
-  dir = mkdtempSync(join(tmpdir(), 'peerlab-progress-'))
+  dir = createTempDir()
   progress = new ProgressFile(join(dir, '.peerlab', 'progress.json'))
 })
-afterEach(() => {
-  vi.restoreAllMocks()
-  rmSync(dir, { recursive: true, force: true })
-})
+afterEach(() => vi.restoreAllMocks())
 
 /** Records that all tasks passed, or all but the last. Each call is timestamped one minute after the previous one. */
 function recordProgress({ id, tasks }: Manifest, isComplete: boolean): void {

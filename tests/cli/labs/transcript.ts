@@ -4,6 +4,7 @@ import type * as Main from '../../../cli/main.ts'
 import { writeFiles } from '../support/class.ts'
 import { terminal, type TerminalOptions } from '../support/terminal.ts'
 import { inWorkspace, workspace } from '../support/workspace.ts'
+import { normalizePaths } from '../../support/transcript.ts'
 
 const { runCommandLine } = await inWorkspace<typeof Main>('main.ts')
 
@@ -12,7 +13,7 @@ export class Transcript {
   #text = ''
 
   get text(): string {
-    return `${this.#text.trimEnd()}\n`
+    return `${normalizePaths(this.#text, { workspace }).trimEnd()}\n`
   }
 
   /** Records a screen of `lab watch`. */
@@ -39,6 +40,6 @@ export class Transcript {
     const { out, err } = context.captured
     const command = `${dir}$ peerlab ${line}`.trim() + (code === 0 ? '' : `  [exit code ${code}]`)
     const output = out + err.replaceAll(/^(?=.)/gm, '[stderr] ')
-    this.#text += `${command}\n${output.replaceAll(workspace, '<workspace>')}\n`
+    this.#text += `${command}\n${output}\n`
   }
 }

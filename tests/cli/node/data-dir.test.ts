@@ -2,12 +2,12 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { getOrCreateKey, lockDataDir } from '../../../cli/node/data-dir.ts'
-import { tempDir } from '../support/network.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 function lockedBy(pid: string, errorCode: string): string {
   const kill = vi.spyOn(process, 'kill').mockThrow(Object.assign(new Error(), { code: errorCode }))
   onTestFinished(() => kill.mockRestore())
-  const dir = tempDir()
+  const dir = createTempDir()
   writeFileSync(join(dir, 'peerlab-node.pid'), pid)
   return dir
 }
@@ -29,15 +29,15 @@ test("respects the lock of another user's process", () => {
 })
 
 test('keeps one key per directory, and reads one that an editor has saved', () => {
-  const first = tempDir()
-  const second = tempDir()
+  const first = createTempDir()
+  const second = createTempDir()
   writeFileSync(join(second, 'node.key'), `${'AB'.repeat(32)}\r\n`)
   expect(getOrCreateKey(first)).toEqual(getOrCreateKey(first))
   expect(getOrCreateKey(second)).toEqual(new Uint8Array(32).fill(0xab))
 })
 
 test.skipIf(process.platform === 'win32')('hides the key from other users', () => {
-  const dir = tempDir()
+  const dir = createTempDir()
   getOrCreateKey(dir)
   expect(statSync(join(dir, 'node.key')).mode & 0o777).toBe(0o600)
 })

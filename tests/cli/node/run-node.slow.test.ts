@@ -6,13 +6,13 @@ import { NodeConsole } from '../../../cli/node/node-console.ts'
 import { DiskStore } from '../../../network/node/disk-store.ts'
 import { NodeClient } from '../../../network/node/node-client.ts'
 import { UplinkError } from '../../../network/node/uplink.ts'
-import { tempDir } from '../support/network.ts'
 import { call } from '../support/peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 afterEach(() => vi.restoreAllMocks())
 
 test("keeps unsent posts across restarts, and keeps practice posts out of a class's outbox", async () => {
-  const dir = tempDir()
+  const dir = createTempDir()
   // The node never dials, so its posts stay queued.
   vi.spyOn(NodeClient.prototype, 'start').mockReturnValue()
   async function postAndQuit(text: string, ...flags: string[]): Promise<void> {
@@ -46,7 +46,7 @@ test.each([
   [crash('at C:\\labs\\17-full-node\\sync.ts:7:3'), session, /crashed at 17-full-node\\sync.ts:7:/],
   [crash(), session, /crashed: TypeError: oops/],
 ])('explains "%s", and releases its directory', async (error, flags, message) => {
-  const dir = tempDir()
+  const dir = createTempDir()
   vi.spyOn(NodeConsole.prototype, 'open').mockReturnValue()
   vi.spyOn(NodeClient.prototype, 'start').mockThrow(error)
   const result = await call(['node', '--built-in', '--data', dir, ...flags])
@@ -55,7 +55,7 @@ test.each([
 })
 
 test.each(['SIGINT', 'SIGTERM', 'SIGHUP'])('on %s, stops the node before it releases the directory', async (signal) => {
-  const dir = tempDir()
+  const dir = createTempDir()
   const on = vi.spyOn(process, 'on')
   vi.spyOn(NodeClient.prototype, 'start').mockReturnValue()
   const stop = vi
@@ -71,7 +71,7 @@ test.each(['SIGINT', 'SIGTERM', 'SIGHUP'])('on %s, stops the node before it rele
 })
 
 test('a listener says how to join it and that only this computer can, and survives a damaged outbox', async () => {
-  const dir = tempDir()
+  const dir = createTempDir()
   writeFileSync(join(dir, 'outbox-local.log'), 'damaged\n')
   vi.spyOn(NodeClient.prototype, 'start').mockReturnValue()
   vi.spyOn(NodeConsole.prototype, 'open').mockImplementation((_onLine, onInterrupt) => onInterrupt())

@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { linkEngine } from '../../../cli/setup/link-engine.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test('updating adds new entry points to the generated @peerlab/engine shim, but never modifies a real installed package', () => {
-  const packages = join(mkdtempSync(join(tmpdir(), 'peerlab-link-')), 'node_modules')
-  onTestFinished(() => rmSync(join(packages, '..'), { recursive: true, force: true }))
+  const packages = join(createTempDir(), 'node_modules')
   const linked = join(packages, '@peerlab', 'engine', 'package.json')
   const entriesAfter = (exports: object): readonly string[] => {
     const engine = join(packages, 'peerlab', 'engine')

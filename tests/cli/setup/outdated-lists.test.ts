@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { findOutdatedLists } from '../../../cli/setup/outdated-lists.ts'
 import { filesOf, writeFiles } from '../support/class.ts'
-import { createTempDir } from '../support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 describe('findOutdatedLists', () => {
   const slide = (id: string): string => `---\nsrc: ./${id}/slides.md\n---\n`

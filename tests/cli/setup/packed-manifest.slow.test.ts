@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, it } from 'vitest'
+import { createTempDir } from '../../support/temp-dir.ts'
 import cli from '../../../cli/package.json' with { type: 'json' }
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { createTempDir } from '../support/fakes.ts'
 
 let folder: string
 

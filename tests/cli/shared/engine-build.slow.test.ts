@@ -1,16 +1,13 @@
 /** Tests the bundled engine that the CLI loads. */
-import { mkdtempSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as engine from '@peerlab/engine'
 import * as judging from '@peerlab/engine/judging'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { buildEngine } from '../../../cli/shared/engine-build.ts'
-import { removeFolder } from '../../../cli/shared/remove-folder.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-engine-build-'))
-afterAll(() => removeFolder(folder))
+const folder = createTempDir()
 
 test('the bundled engine has the same exports and run fingerprints as the source', () => {
   buildEngine(folder)

@@ -2,8 +2,9 @@ import { linkSync, symlinkSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { protectUserFiles } from '../../../cli/shared/protect-files.ts'
 import { filesOf, writeFiles } from '../support/class.ts'
-import { createTempDir, restoreAfterEach } from '../support/fakes.ts'
+import { restoreAfterEach } from '../support/fakes.ts'
 import { beginWithLabs, runCli } from '../support/workspace.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 restoreAfterEach()
 beginWithLabs('03-gossip')

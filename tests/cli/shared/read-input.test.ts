@@ -16,7 +16,7 @@ import { readTopology } from '../../../cli/simulate/run/topology/read-topology.t
 import { parseConfig, readConfig } from '../../../cli/simulate/score/read-config.ts'
 import { readMarkdown } from '../../../course/labs/text/lab-documents.ts'
 import { megabyte } from '../../../shared/file-limits.ts'
-import { createTempDir } from '../support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const fail = (problem, fix) => new UsageError(problem, fix)
 const readSlides = (path) => readOwnSlides(path, { files: new PlanFiles(), fail })

@@ -1,8 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parse } from 'csv-parse/sync'
-import { onTestFinished } from 'vitest'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import type { GradingRequest } from '../../../cli/class/grade-options.ts'
@@ -10,6 +8,7 @@ import { setManualGrade } from '../../../cli/class/set-grade.ts'
 import type { Context } from '../../../cli/shared/context.ts'
 import { keywordGrader, captureOutput } from './class.ts'
 import { withOverrides, writeClass, type OptionOverrides, type Files } from './graded-class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 export interface RunResult {
   readonly output: string
@@ -21,12 +20,11 @@ export interface RunResult {
  * file.
  */
 export class ClassRuns {
-  readonly #root = mkdtempSync(join(tmpdir(), 'peerlab-class-runs-'))
+  readonly #root = createTempDir()
   readonly out = this.path('grades')
   #roster: string | undefined
 
   constructor(roster?: string) {
-    onTestFinished(() => rmSync(this.#root, { recursive: true, force: true }))
     if (roster !== undefined) this.setRoster(roster)
   }
 

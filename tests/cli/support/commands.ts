@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { engineVersion } from '@peerlab/engine'
-import { expectTranscript, oneLine } from '../../support/transcript.ts'
-import { createTempDir } from './fakes.ts'
+import { expectTranscript, oneLine, normalizePaths } from '../../support/transcript.ts'
 import { call } from './peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /**
  * Runs the `peerlab` and `cat` commands of a transcript in `cwd`. Stdout is indented, stderr follows `!`, and an exit
@@ -39,9 +39,7 @@ const versionPattern = new RegExp(
 
 /** Hides what can vary between machines and releases: paths, times, a float's last digits, and progress lines. */
 function normalize(text: string, cwd: string): string {
-  return text
-    .replaceAll(cwd, '<dir>')
-    .replace(/<dir>\S*/g, (path) => path.replaceAll('\\', '/'))
+  return normalizePaths(text, { dir: cwd })
     .replace(versionPattern, '<version>')
     .replace(/(?<=Took )[\d.,]+(?= s)|(?<="(?:wallSeconds|rssBytes)": ?)[\d.e-]+/g, '<n>')
     .replace(/(\.\d{6})\d+/g, '$1…')

@@ -1,6 +1,6 @@
 /** Grades a random term through its edits, and compares each run with a fresh class. */
 import assert from 'node:assert/strict'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, utimesSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, utimesSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
@@ -13,6 +13,7 @@ import { CliError } from '../../../cli/shared/failure.ts'
 import { captureOutput, keywordGrader, writeFiles } from './class.ts'
 import { freezeSheets, sheetOf } from './exam-sheets.ts'
 import { letterScales, TermModel } from './random-term.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const labs = ['03-gossip', '04-partitions'].map((id) => findManifest(id))
 const keys = { 2: 'AAAAAA', 3: 'BBBBBB' }
@@ -26,31 +27,27 @@ const remedies = ['formerly', 'update the files', 'confirmed']
 
 /** Throws unless each run gives the fresh class's grades, or leaves them empty until its questions are answered. */
 export async function checkTerm(term): Promise<void> {
-  const root = mkdtempSync(join(tmpdir(), 'peerlab-term-'))
-  try {
-    const model = new TermModel(term)
-    const canvas = term.usesCanvas ? new Canvas() : undefined
-    const edited = new ClassDirectory(join(root, 'class'), model, canvas)
-    edited.freezeSheets()
-    assert.equal((await edited.grade()).exitCode, 0)
-    for (const [i, { manualGrades, edits }] of term.rounds.entries()) {
-      model.settle()
-      for (const grade of manualGrades) edited.setManualGrade(grade)
-      const uploads = edited.readUploads()
-      for (const edit of edits) {
-        if (edit.what === 'move') edited.move(edit.target)
-        else if (edit.what === 'import and export') canvas?.importFiles(uploads, letterScales[model.rules.letters])
-        else model.apply(edit)
-      }
-      const fresh = new ClassDirectory(join(root, `fresh-${i}`), model, canvas && new Canvas(), true)
-      fresh.freezeSheets()
-      const { exitCode, output } = await fresh.grade()
-      assert.equal(exitCode, 0, output)
-      await gradeUntilSettled(edited, fresh.readGrades(), leavesDoubt(edits) ? remedies.length : 0)
-      assert(!readFileSync(edited.at(edited.names.results, 'class.sqlite'), 'latin1').includes(tmpdir()))
+  const root = createTempDir()
+  const model = new TermModel(term)
+  const canvas = term.usesCanvas ? new Canvas() : undefined
+  const edited = new ClassDirectory(join(root, 'class'), model, canvas)
+  edited.freezeSheets()
+  assert.equal((await edited.grade()).exitCode, 0)
+  for (const [i, { manualGrades, edits }] of term.rounds.entries()) {
+    model.settle()
+    for (const grade of manualGrades) edited.setManualGrade(grade)
+    const uploads = edited.readUploads()
+    for (const edit of edits) {
+      if (edit.what === 'move') edited.move(edit.target)
+      else if (edit.what === 'import and export') canvas?.importFiles(uploads, letterScales[model.rules.letters])
+      else model.apply(edit)
     }
-  } finally {
-    rmSync(root, { recursive: true, force: true })
+    const fresh = new ClassDirectory(join(root, `fresh-${i}`), model, canvas && new Canvas(), true)
+    fresh.freezeSheets()
+    const { exitCode, output } = await fresh.grade()
+    assert.equal(exitCode, 0, output)
+    await gradeUntilSettled(edited, fresh.readGrades(), leavesDoubt(edits) ? remedies.length : 0)
+    assert(!readFileSync(edited.at(edited.names.results, 'class.sqlite'), 'latin1').includes(tmpdir()))
   }
 }
 

@@ -1,11 +1,8 @@
 /** Fakes for slow or external dependencies: threads, processes, and ports. */
 import childProcess from 'node:child_process'
 import { EventEmitter } from 'node:events'
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { Server, Socket } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import threads from 'node:worker_threads'
 import { afterEach, beforeEach, onTestFinished, vi } from 'vitest'
@@ -67,17 +64,6 @@ export function withClock<Args extends unknown[]>(body: (...args: Args) => unkno
       vi.useRealTimers()
     }
   }
-}
-
-/** Creates a temporary directory that's removed after the test. */
-export function createTempDir(): string {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab-test-')))
-  const cwd = process.cwd()
-  onTestFinished(() => {
-    process.chdir(cwd)
-    rmSync(folder, { recursive: true, force: true })
-  })
-  return folder
 }
 
 /** Replaces properties until the test ends. For a built-in Node module, this also updates its named exports. */

@@ -1,5 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { combineGrades, gradeAssignments } from '../../../cli/class/term/lab-grades.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
@@ -7,6 +6,7 @@ import type { GradingRequest } from '../../../cli/class/grade-options.ts'
 import { fillSheet } from '../../../cli/class/outputs/fill-sheet.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { gossip, keywordGrader, reportOf } from './class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /** Maps each path to a file's content, optionally with its mtime as a Unix timestamp in milliseconds. */
 export interface Files {
@@ -65,29 +65,25 @@ export async function graded(
   roster?: string | Uint8Array,
   { now = afterAllDeadlines, ...changes }: OptionOverrides & { readonly now?: number } = {},
 ): Promise<Graded> {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-class-test-'))
-  try {
-    const plan = await planGrading(withOverrides(writeClass(folder, files, roster), changes), now, {
-      createGrader: () => keywordGrader(),
-    })
-    if (plan.warning !== undefined && changes.anyway !== true) throw plan.warning
-    const report = (name: string, lab: string) => {
-      const labSubmission = plan.labSubmissions.find((each) => each.submission === name && each.lab === lab)!
-      const text = labSubmission.files.map((file) => file.text).join()
-      const { tasks } = findManifest(lab)
-      const verdicts = tasks.map(({ id }) => ({ task: id, status: text.includes(id) ? 'passed' : 'failed' }) as const)
-      return reportOf(findManifest(lab), verdicts)
-    }
-    const { all } = combineGrades(plan.term, gradeAssignments(plan.term, report))
-    const { sheet } = plan.term.settings
-    return {
-      scores: Object.fromEntries(all.map(({ student, score }) => [student.name || student.id, score])),
-      remarks: Object.fromEntries(all.map(({ student, remarks }) => [student.name || student.id, remarks.join('; ')])),
-      account: plan.summary.join('\n'),
-      sheet: sheet === undefined ? '' : fillSheet(sheet, all),
-    }
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
+  const folder = createTempDir()
+  const plan = await planGrading(withOverrides(writeClass(folder, files, roster), changes), now, {
+    createGrader: () => keywordGrader(),
+  })
+  if (plan.warning !== undefined && changes.anyway !== true) throw plan.warning
+  const report = (name: string, lab: string) => {
+    const labSubmission = plan.labSubmissions.find((each) => each.submission === name && each.lab === lab)!
+    const text = labSubmission.files.map((file) => file.text).join()
+    const { tasks } = findManifest(lab)
+    const verdicts = tasks.map(({ id }) => ({ task: id, status: text.includes(id) ? 'passed' : 'failed' }) as const)
+    return reportOf(findManifest(lab), verdicts)
+  }
+  const { all } = combineGrades(plan.term, gradeAssignments(plan.term, report))
+  const { sheet } = plan.term.settings
+  return {
+    scores: Object.fromEntries(all.map(({ student, score }) => [student.name || student.id, score])),
+    remarks: Object.fromEntries(all.map(({ student, remarks }) => [student.name || student.id, remarks.join('; ')])),
+    account: plan.summary.join('\n'),
+    sheet: sheet === undefined ? '' : fillSheet(sheet, all),
   }
 }
 

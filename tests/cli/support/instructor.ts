@@ -1,20 +1,16 @@
-import { mkdtempSync, readFileSync, realpathSync, rmSync, utimesSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
-import { onTestFinished } from 'vitest'
 import { writeFiles } from './class.ts'
 import { pageText } from './page-text.ts'
 import { call } from './peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
+import { normalizePaths } from '../../support/transcript.ts'
 
 /** Runs `peerlab class` in a temporary directory with the real grader, and records everything that it prints. */
 export class Instructor {
-  readonly #root = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab-instructor-')))
+  readonly #root = createTempDir()
   #transcript: string[] = []
-
-  constructor() {
-    onTestFinished(() => rmSync(this.#root, { recursive: true, force: true }))
-  }
 
   path(name: string): string {
     return join(this.#root, name)
@@ -62,9 +58,7 @@ export class Instructor {
   }
 
   #normalize(text: string): string {
-    return text
-      .replaceAll(this.#root, '<dir>')
-      .replace(/<dir>\S*/g, (path) => path.replaceAll('\\', '/'))
+    return normalizePaths(text, { dir: this.#root })
       .replace(/[\dT:.-]+Z(,[^,]*,[^,]*,)\d+\.\d+\.\d+[^,]*/g, '<graded at>$1<version>')
       .replace(/(rader version )\d+\.\d+\.\d+(?:-[\w.]*\w)?/g, '$1<version>')
       .replaceAll('\r\n', '\n')

@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { deriveStream, drawKeyPair, sign, type Message } from '@peerlab/engine'
 import { FullNode, type FullNodeOptions } from '@peerlab/engine/protocols'
 import { onTestFinished, vi } from 'vitest'
@@ -25,12 +22,6 @@ export function useVirtualTime(): void {
 }
 
 export const advanceSeconds = (seconds: number) => vi.advanceTimersByTimeAsync(seconds * 1000)
-
-export function tempDir(): string {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab node '))
-  onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
-  return dir
-}
 
 export const keysOf = (name: string) => drawKeyPair(deriveStream(1, name))
 

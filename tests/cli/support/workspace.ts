@@ -2,9 +2,8 @@
  * The CLI resolves its workspace once, at load time. So tests that choose which labs it has, or edit them, load a
  * second copy of the CLI's modules with a workspace of their own.
  */
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach } from 'vitest'
 import type * as Progress from '../../../cli/labs/progress.ts'
@@ -13,6 +12,7 @@ import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { terminal, type TerminalOptions } from './terminal.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const cliUrl = new URL('../../../cli/', import.meta.url).href
 const copySuffix = '?workspace'
@@ -31,7 +31,7 @@ registerHooks({
 })
 
 /** This directory only exists while a test is running. */
-export const workspace = mkdtempSync(join(realpathSync(tmpdir()), 'peerlab student '))
+export const workspace = createTempDir()
 rmSync(workspace, { recursive: true })
 
 /** Imports a module, by its path within `cli`, from the copy of the CLI that uses {@link workspace}. */

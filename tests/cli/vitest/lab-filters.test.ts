@@ -3,7 +3,8 @@ import { expect, test, vi } from 'vitest'
 import { parseCLI } from 'vitest/node'
 import { labsMatchedByAccident, selectsLabs } from '../../../cli/vitest/lab-filters.ts'
 import { writeFiles } from '../support/class.ts'
-import { createTempDir, restoreAfterEach } from '../support/fakes.ts'
+import { restoreAfterEach } from '../support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -10,8 +10,9 @@ import { updateWorkspace } from '../../../cli/labs/workspace/update-workspace.ts
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { labTasks } from '../../../cli/vitest/lab-tasks.ts'
 import { writeFiles } from '../support/class.ts'
-import { createTempDir } from '../support/fakes.ts'
 import { peerlab, start, waitForExit } from '../support/peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
+import { normalizePaths } from '../../support/transcript.ts'
 
 const vitestDir = join(projectRoot, 'node_modules', 'vitest')
 
@@ -62,7 +63,7 @@ export class StudentWorkspace {
   /** Returns what a student sees with the default reporter, without the version, the directory, and times. */
   async output(...args: readonly string[]): Promise<string> {
     const { stdout, stderr } = await waitForExit(this.startVitest(...args))
-    return (stdout + stderr).replaceAll(/^ +(?:RUN|Start at|Duration) .*\n| \d+ms$/gm, '').replaceAll('\\', '/')
+    return normalizePaths(stdout + stderr).replaceAll(/^ +(?:RUN|Start at|Duration) .*\n| \d+ms$/gm, '')
   }
 
   /** Returns the output of Vitest's own reporter, and the result of each test. */

@@ -8,7 +8,7 @@ import { compile } from '../../../ui/labs/code/compile.ts'
 import { loadCode } from '../../../ui/labs/code/load-code.ts'
 import { readLabCode } from '../../../compiler/labs/lab-code.ts'
 import { writeFiles } from '../../cli/support/class.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 type Files = { readonly [path: string]: string }
 

@@ -6,7 +6,7 @@ import { compile } from '../../../ui/labs/code/compile.ts'
 import { loadForPlayer } from '../../../ui/labs/code/load-code.ts'
 import { loadLab } from '../../../ui/player/lab-files.ts'
 import { writeFiles } from '../../cli/support/class.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 async function onPracticeSite(source: string, tracer?: Tracer) {
   return loadForPlayer({ ...compile({ 'lab.ts': source }), lab: '', class: 'Node', source }, tracer)

@@ -1,13 +1,12 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { bundleScenario, ScenarioFileError, type BundleTarget } from '../../../compiler/scenarios/bundle-scenario.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-function createTempDir(files: { readonly [path: string]: string | Buffer }): string {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab-own-')))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+function dirWith(files: { readonly [path: string]: string | Buffer }): string {
+  const folder = createTempDir()
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), content)
@@ -16,7 +15,7 @@ function createTempDir(files: { readonly [path: string]: string | Buffer }): str
 }
 
 const bundle = (source: string, target: BundleTarget = 'node') =>
-  bundleScenario(join(createTempDir({ 'a.ts': source }), 'a.ts'), target)
+  bundleScenario(join(dirWith({ 'a.ts': source }), 'a.ts'), target)
 
 async function bundleError(source: string, target?: BundleTarget): Promise<string> {
   const error = await bundle(source, target).catch((thrown: unknown) => thrown)
@@ -26,7 +25,7 @@ async function bundleError(source: string, target?: BundleTarget): Promise<strin
 
 test('bundles imported files in any text encoding, and includes a source map that points to those files', async () => {
   const utf16 = (name: string): Buffer => Buffer.from(`\ufeffexport const ${name} = '${name}'`, 'utf16le')
-  const folder = createTempDir({
+  const folder = dirWith({
     'a.ts': "export * from './b.mts'\nexport * from './c.js'\nexport { default as d } from './d.json'",
     ...{ 'b.mts': utf16('b'), 'c.js': utf16('c'), 'd.json': '[4]' },
   })
@@ -74,5 +73,5 @@ test('reports at most three errors, each with its file, line number, and source 
     [1, 2, 3].flatMap((i) => [`a.ts:${i}: Could not resolve "./${i}.ts"`, `    import './${i}.ts'`]),
   )
   expect(await bundleError('{\n')).toBe('a.ts:2: Unexpected end of file')
-  await expect(bundleScenario(join(createTempDir({}), 'a.ts'), 'node')).rejects.toThrow(/^Could not resolve ".*a\.ts"$/)
+  await expect(bundleScenario(join(dirWith({}), 'a.ts'), 'node')).rejects.toThrow(/^Could not resolve ".*a\.ts"$/)
 })

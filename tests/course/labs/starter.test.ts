@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { saveDownloadedStarters } from '../../../cli/setup/save-downloaded-starters.js'
 import { maxPoints, type Manifest } from '../../../course/labs/manifest.ts'
 import { blobId, findStarter, savedStarterPath } from '../../../course/labs/starter.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const starter = '// Zoë\nexport {}\n'
 

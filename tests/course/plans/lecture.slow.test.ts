@@ -14,7 +14,7 @@ import { listedJobs, type JourneyStage } from '../../../ui/figures/journey/node-
 import { measureOf, percent } from '../../support/deck-numbers.ts'
 import { countWords } from '../../support/decks.ts'
 import { countPresses } from '../../support/presses.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const wordsPerMinute = 130
 const voteSeconds = 60

@@ -1,20 +1,19 @@
 /**
  * Plays each game with twelve correct, incomplete, buggy, and malicious submissions, and checks that they're isolated.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { applyMistake, type ArenaResult, type ArenaRow, type Mistake } from '@peerlab/engine/judging'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { bundleFiles } from '../../../cli/simulate/arena/bundle-files.ts'
 import { playArena, type ArenaEntry } from '../../../cli/simulate/arena/play-arena.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { releaseTest, sample } from '../../support/sample.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-test-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = createTempDir()
 
 interface GameFixture {
   /** The signature of a frequently called handler in the reference solution. */

@@ -1,12 +1,12 @@
 /** Malicious submissions must score zero, produce a complete report, and leave no sandbox process running. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 import { Grader } from '../../../cli/grading/grader.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { attacks, shortTimeout } from '../../cli/grading/attacks.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const manifest = findManifest('03-gossip')
 const tasks = ['deliver', 'ttl']
@@ -15,9 +15,8 @@ afterAll(() => grader.close())
 
 let folder = ''
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab attack '))
+  folder = createTempDir()
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const writeFixture = (name: string, content: string): void => {
   if (content.startsWith('→ ')) symlinkSync(content.slice(2), join(folder, name))

@@ -1,22 +1,21 @@
 /** Regression tests for kinds of submissions that used to be graded too high or too low. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeEach, expect, test } from 'vitest'
 import { Grader, type Submission } from '../../../cli/grading/grader.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { releaseTest } from '../../support/sample.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const grader = new Grader({ key: { bytes: new TextEncoder().encode('a key of the tests'), id: '00000000' } })
 afterAll(() => grader.close())
 
 let folder = ''
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab submission '))
+  folder = createTempDir()
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 async function grade(lab: string, source: string, options: Partial<Submission> = {}): Promise<LabReport> {
   const manifest = findManifest(lab)

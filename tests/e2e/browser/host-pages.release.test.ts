@@ -1,8 +1,7 @@
 /**
  * Tests demos on third-party pages with multiple scripts, strict content security policies, iframes, and DOM changes.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Browser, FrameLocator, Locator, Page } from 'playwright-core'
@@ -14,8 +13,9 @@ import { call } from '../../cli/support/peerlab.ts'
 import { serveStatic } from '../../support/static-server.ts'
 import { eventually } from '../support/demo.ts'
 import { launchBrowser } from '../support/launch-browser.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
-const directory = mkdtempSync(join(tmpdir(), 'peerlab-host-'))
+const directory = createTempDir()
 const docs = readFileSync(new URL('../../../docs/publishing.md', import.meta.url), 'utf8')
 const documentedPolicy = /^Content-Security-Policy: (.+)$/m.exec(docs)![1]!
 
@@ -41,7 +41,6 @@ afterAll(async () => {
     site?.server.close()
     site?.server.closeAllConnections()
   }
-  rmSync(directory, { recursive: true, force: true })
 })
 
 /** The page deliberately declares no character encoding. */

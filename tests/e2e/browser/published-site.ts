@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest'
 import { publishSite } from '../../../cli/present/build/publish-site.ts'
@@ -8,6 +5,7 @@ import { addCoursePages } from '../../../cli/present/site/course-pages.ts'
 import { terminal } from '../../cli/support/terminal.ts'
 import { serveStatic, type HostOptions } from '../../support/static-server.ts'
 import { launchBrowser } from '../support/launch-browser.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 interface Visit {
   readonly root: string
@@ -17,7 +15,7 @@ interface Visit {
 
 /** Publishes the site and launches a browser before the file's tests. `addPages` can add to the site's directory. */
 export function publishedSite(addPages?: (dir: string) => Promise<unknown>) {
-  const siteDir = mkdtempSync(join(tmpdir(), 'peerlab-site-'))
+  const siteDir = createTempDir()
   const context = terminal({ isTTY: true })
   let browser: Browser
 
@@ -30,10 +28,7 @@ export function publishedSite(addPages?: (dir: string) => Promise<unknown>) {
     browser = await launchBrowser()
   })
 
-  afterAll(async () => {
-    await browser?.close()
-    rmSync(siteDir, { recursive: true, force: true })
-  })
+  afterAll(() => browser?.close())
 
   async function visit(host: HostOptions = {}, options: BrowserContextOptions = {}): Promise<Visit> {
     const { url: root, server } = await serveStatic(siteDir, '/a/path/', host)

@@ -1,20 +1,18 @@
 /** Checks that `peerlab trace --open` shows a network trace as a demo in the browser. */
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { call, waitForExit, start } from '../../cli/support/peerlab.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { DemoPage } from '../support/demo.ts'
 import { Visitor } from '../support/visitor.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 // Tests can't send Ctrl+C on Windows.
 test.skipIf(process.platform === 'win32')(
   'peerlab trace --open serves the trace as a demo until it is interrupted',
   async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'peerlab trace '))
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+    const folder = createTempDir()
     const file = join(folder, 'node.json')
     await call(['run', 'gossipsub', '--set', 'size=20', '--set', 'degree=8', '--trace', file])
     const port = await unusedPort()

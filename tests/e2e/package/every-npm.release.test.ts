@@ -2,26 +2,23 @@
  * Checks how npm resolves the command in a clone and in a Git install, using a stub project with our real manifests.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { createTempDir } from '../../support/temp-dir.ts'
 import cli from '../../../cli/package.json' with { type: 'json' }
 import { readPackedManifest, writeManifest } from '../../../cli/setup/packed-manifest.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { removeFolder } from '../../../cli/shared/remove-folder.ts'
 import project from '../../../package.json' with { type: 'json' }
 
 /** One version for each way that npm handles `--allow-git`. */
 const npmVersions = ['10.9.11', '11.12.1', '12.2.3']
 
-const tempDir = mkdtempSync(join(tmpdir(), 'peerlab-npm-'))
+const tempDir = createTempDir()
 const repository = join(tempDir, 'repository')
 /** Kept in a subdirectory, because npm would treat a parent directory with node_modules as the project root. */
 const npmDir = join(tempDir, 'programs')
-
-afterAll(() => removeFolder(tempDir), 100_000)
 
 const env = {
   ...Object.fromEntries(
@@ -81,14 +78,14 @@ describe.each(npmVersions)('npm %s', (version) => {
     (branch) => {
       const docs = readFileSync(join(projectRoot, 'docs', 'install.md'), 'utf8')
       const [, install = ''] = /^npm (install .*)git\+file:\S*#package/m.exec(docs) ?? []
-      const folder = mkdtempSync(join(tempDir, 'participant-'))
+      const folder = createTempDir()
       run(version, folder, 'npm', ...install.trim().split(' '), `git+${pathToFileURL(repository).href}${branch}`)
       expect(run(version, folder, 'npx', '--no', 'peerlab', 'init').stdout).toMatch(/^peerlab init$/m)
     },
   )
 
   it('in a clone, "npx peerlab" runs the local CLI without reinstalling anything', () => {
-    const clone = mkdtempSync(join(tempDir, 'clone-'))
+    const clone = createTempDir()
     git('clone', '--quiet', repository, clone)
     expect(run(version, clone, 'npx', 'peerlab', 'start').stderr).toContain('peerlab-needs-npm-ci')
     run(version, clone, 'npm', 'install')

@@ -6,32 +6,26 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { copyFileSync, mkdtempSync, realpathSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { tryRemoveFolder } from '../../../cli/shared/remove-folder.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { launchBrowser } from '../../support/find-browser.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const [tarball, ...others] = process.argv.slice(2)
 assert(tarball !== undefined && others.length === 0, 'Pass one tarball, such as the result of "npm pack".')
 
-// Unlike a user's directory, the temporary one is behind a symlink on macOS, and can have an 8.3 name on Windows.
-const dir = mkdtempSync(join(realpathSync.native(tmpdir()), 'peerlab first run '))
-try {
-  copyFileSync(tarball, join(dir, 'peerlab.tgz'))
-  // Without --prefix, npm would install into any parent directory that has a package.json.
-  shell('npm install --prefix . ./peerlab.tgz')
-  shell('npx --no peerlab init')
-  shell('npx --no peerlab lab check 00-hello', 1)
-  copyFileSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), join(dir, 'labs', '00-hello', 'hello.ts'))
-  shell('npx --no peerlab lab check 00-hello')
-  assert.match(shell('npx --no peerlab grade 00-hello'), /Graded in a sandbox/)
-  await withServer(loadSlide)
-} finally {
-  tryRemoveFolder(dir)
-}
+const dir = createTempDir()
+copyFileSync(tarball, join(dir, 'peerlab.tgz'))
+// Without --prefix, npm would install into any parent directory that has a package.json.
+shell('npm install --prefix . ./peerlab.tgz')
+shell('npx --no peerlab init')
+shell('npx --no peerlab lab check 00-hello', 1)
+copyFileSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), join(dir, 'labs', '00-hello', 'hello.ts'))
+shell('npx --no peerlab lab check 00-hello')
+assert.match(shell('npx --no peerlab grade 00-hello'), /Graded in a sandbox/)
+await withServer(loadSlide)
 
 /** On Windows, npm and npx are batch files, which only a shell can run. */
 function shell(command: string, exitCode = 0): string {

@@ -9,7 +9,7 @@ import { projectRoot } from '../../../cli/shared/project.ts'
 import { runNpm } from '../../../cli/shared/run-npm.ts'
 import { findFreePort } from '../../../cli/present/start/ports.ts'
 import type * as Sample from '../../../course/field-guide/code/grenache.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 async function installSample(): Promise<typeof Sample> {
   const directory = createTempDir()

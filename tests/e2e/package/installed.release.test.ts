@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { beforeAll, expect, inject, onTestFinished, suite, test } from 'vitest'
+import { beforeAll, expect, inject, suite, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import project from '../../../package.json' with { type: 'json' }
 import { serveInstallRequest } from '../../../stage/http/install-page.ts'
@@ -104,7 +104,6 @@ describe('Peerlab installed from the prebuilt Git branch', () => {
   // Gradescope's scripts need a Unix shell.
   it.skipIf(process.platform === 'win32')('exports a Gradescope package that grades a submission', async () => {
     const bench = new Workbench()
-    onTestFinished(() => bench.dispose())
     const inBench = (path: string): string => join(bench.folder, path)
     peerlab(folder, 'export', 'gradescope', '06a-multiaddr', '--out', inBench('grader.zip'))
     unzipTo(readFileSync(inBench('grader.zip')), inBench('source'))

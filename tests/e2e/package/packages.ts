@@ -1,13 +1,12 @@
 /** Packs Peerlab, and runs commands in a directory where it's installed. */
 import { execFileSync, execSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
-import { afterAll, expect, inject } from 'vitest'
+import { expect, inject } from 'vitest'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { removeFolder } from '../../../cli/shared/remove-folder.ts'
 import { isUntouchedLab } from '../../../course/labs/untouched.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /** Peerlab refuses to pack a student's work, so these tests can't run in a clone with edited labs. CI never skips them. */
 export const isPackable = 'CI' in process.env || readManifests().every(({ id }) => isUntouchedLab(projectRoot, id))
@@ -47,8 +46,7 @@ export const launcherIn = (folder: string): string =>
 
 /** Creates a directory that's removed after the file's tests. */
 export function scratchSpace() {
-  const tempDir = mkdtempSync(join(realpathSync.native(tmpdir()), 'peerlab-package-'))
-  afterAll(() => removeFolder(tempDir), 100_000)
+  const tempDir = createTempDir()
   function emptyFolder(name: string): string {
     mkdirSync(join(tempDir, name))
     return join(tempDir, name)

@@ -7,8 +7,8 @@ import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { npmEnvironment } from '../../../cli/shared/npm-environment.js'
 import { runNpm } from '../../../cli/shared/run-npm.ts'
 import { unzipTo } from '../../cli/class/platforms/platforms.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
 import { peerlab } from '../../cli/support/peerlab.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /** The version in Ubuntu 22.04, which is Gradescope's default image. */
 const imageNpm = 'npm@8.5.1'

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
@@ -62,7 +62,6 @@ let bench: Workbench
 beforeAll(() => {
   bench = new Workbench()
 })
-afterAll(() => bench.dispose())
 
 /** The platforms run Linux, so the scripts need a Unix shell. */
 const hasShell = process.platform !== 'win32'

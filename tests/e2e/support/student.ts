@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import type { ChildProcess } from 'node:child_process'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
@@ -10,6 +9,7 @@ import { projectRoot } from '../../../cli/shared/project.ts'
 import { waitForExit, peerlab, start, type CommandResult } from '../../cli/support/peerlab.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /** A temporary student workspace with a running slide server and an editable lab file. */
 export class Student {
@@ -25,7 +25,7 @@ export class Student {
 
   /** Runs `peerlab start` for a deck. The workspace path deliberately contains spaces and a non-ASCII character. */
   static async with(deck: string): Promise<Student> {
-    const workspace = mkdtempSync(join(tmpdir(), 'peerlab Übung '))
+    const workspace = createTempDir()
     cpSync(labsFolder, join(workspace, 'labs'), { recursive: true })
     const port = await unusedPort()
     const env = { PEERLAB_WORKSPACE: workspace }
@@ -56,7 +56,6 @@ export class Student {
     const exited = this.#server.exitCode !== null || once(this.#server, 'exit')
     this.#server.kill('SIGINT')
     await exited
-    rmSync(this.#workspace, { recursive: true, force: true })
   }
 }
 

@@ -2,7 +2,8 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { stablePort } from '../../../labs/message-board/src/port.ts'
-import { createTempDir, restoreAfterEach } from '../../cli/support/fakes.ts'
+import { restoreAfterEach } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -4,14 +4,15 @@ import { syncProtocol } from '../../../labs/message-board/src/protocol.ts'
 import { startRecovery } from '../../../labs/message-board/src/recovery.ts'
 import { Store } from '../../../labs/message-board/src/store.ts'
 import type { Board } from '../../../labs/message-board/src/types.ts'
-import { addressOf, startPeer, temporaryDirectory } from '../../../labs/message-board/test/support/nodes.ts'
+import { addressOf, startPeer } from '../../../labs/message-board/test/support/nodes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test("a connection survives if the DHT is pinging when libp2p's connection monitor is due", async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   onTestFinished(() => void vi.useRealTimers())
   const node = await startPeer({ ping: ping() })
   await node.handle(syncProtocol, () => {})
-  startRecovery({ node } as unknown as Board, Store.open(temporaryDirectory()), () => {})
+  startRecovery({ node } as unknown as Board, Store.open(createTempDir()), () => {})
   const connection = await node.dial(addressOf(await startPeer({ ping: ping() })))
   await connection.newStream(PING_PROTOCOL)
   await vi.advanceTimersByTimeAsync(10_000)

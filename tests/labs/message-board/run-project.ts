@@ -1,15 +1,13 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import type { TestContext } from 'vitest'
 import type { JsonTestResults } from 'vitest/node'
 import { messageBoardFiles } from '../../../cli/labs/workspace/message-board-files.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { removeFolder } from '../../../cli/shared/remove-folder.ts'
 import { messageBoard } from '../../../course/labs/message-board.ts'
 import type { Edit } from '../../../solutions/message-board/mistakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 export const boardFile = 'src/board.ts'
 export const puzzlesFile = 'test/puzzles/why-wont-it-connect.test.ts'
@@ -27,9 +25,8 @@ export function applyEdits(source: string, edits: readonly Edit[]): string {
 }
 
 /** Copies the project out of the repository, with these files replaced. It borrows the repository's dependencies. */
-export function copyBoard({ onTestFinished }: TestContext, replaced: { readonly [file: string]: string } = {}): string {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-board-'))
-  onTestFinished(() => removeFolder(dir))
+export function copyBoard(replaced: { readonly [file: string]: string } = {}): string {
+  const dir = createTempDir()
   for (const [file, text] of Object.entries({ ...starterFiles, ...replaced })) {
     mkdirSync(dirname(join(dir, file)), { recursive: true })
     writeFileSync(join(dir, file), text)

@@ -47,7 +47,7 @@ async function startBoard(context: TestContext, dir: string, name: string, args:
 
 test('five boards have every post within 30 seconds of the last fault', async (context) => {
   const board = applyEdits(solution, [['connectionGater: privateNetworksOnly', dialOnlyArguments]])
-  const dir = copyBoard(context, { [boardFile]: board })
+  const dir = copyBoard({ [boardFile]: board })
   const boards: Awaited<ReturnType<typeof startBoard>>[] = []
   for (const name of ['alice', 'bob', 'carol', 'dave', 'erin']) {
     const args = boards.slice(-1).flatMap(({ link }) => ['--peer', link.address.toString()])

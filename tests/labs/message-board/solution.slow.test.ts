@@ -5,9 +5,9 @@ import { puzzles } from '../../../solutions/message-board/mistakes.ts'
 import { applyEdits, boardFile, copyBoard, puzzlesFile, runTests, solution, starterFiles } from './run-project.ts'
 import { startScript, startTerminal } from './start-terminal.ts'
 
-test("the solution passes every step, and the puzzles' one-line fixes work", async (context) => {
+test("the solution passes every step, and the puzzles' one-line fixes work", async () => {
   const fixes = puzzles.map(({ fix }) => fix)
-  const dir = copyBoard(context, {
+  const dir = copyBoard({
     [boardFile]: solution,
     [puzzlesFile]: applyEdits(starterFiles[puzzlesFile]!, fixes),
   })
@@ -15,7 +15,7 @@ test("the solution passes every step, and the puzzles' one-line fixes work", asy
 })
 
 test('a terminal that joins later catches up, and prints escape codes as text', async (context) => {
-  const dir = copyBoard(context, { [boardFile]: solution })
+  const dir = copyBoard({ [boardFile]: solution })
   const alice = startTerminal(context, dir, 'alice')
   const address = await alice.lineWith('/ip4/127.0.0.1/')
   await alice.lineWith('* Waiting for a board')
@@ -27,7 +27,7 @@ test('a terminal that joins later catches up, and prints escape codes as text', 
 })
 
 test('a board starts while its relay is down, and prints its circuit address once the relay is back', async (context) => {
-  const dir = copyBoard(context, { [boardFile]: solution })
+  const dir = copyBoard({ [boardFile]: solution })
   const relay = startScript(context, dir, 'src/run-relay.ts')
   const address = (await relay.lineWith('--relay')).split(' ').at(-1)!
   await relay.kill()
@@ -38,7 +38,7 @@ test('a board starts while its relay is down, and prints its circuit address onc
 })
 
 test('the terminal explains a name in use, a port in use, a damaged key, and a wrong peer ID', async (context) => {
-  const dir = copyBoard(context, { [boardFile]: solution })
+  const dir = copyBoard({ [boardFile]: solution })
   const errorOf = (...args: string[]): string =>
     spawnSync(process.execPath, ['src/main.ts', ...args], { cwd: dir, encoding: 'utf8' }).stderr
   const address = await startTerminal(context, dir, 'alice').lineWith('/ip4/127.0.0.1/')

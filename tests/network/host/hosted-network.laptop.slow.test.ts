@@ -8,8 +8,9 @@ import type { Network } from '../../../network/host/network.ts'
 import { DiskStore } from '../../../network/node/disk-store.ts'
 import { Outbox } from '../../../network/node/outbox.ts'
 import type { Dial } from '../../../network/wire/frames.ts'
-import { advanceSeconds, rawPeer, startClient, tempDir, useVirtualTime } from '../../cli/support/network.ts'
+import { advanceSeconds, rawPeer, startClient, useVirtualTime } from '../../cli/support/network.ts'
 import { mockDisk } from '../../support/mock-disk.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const hourMs = 3_600_000
 let network: Network
@@ -34,7 +35,7 @@ async function crashAndRestart(whileDown = () => {}) {
 beforeEach(async () => {
   useVirtualTime()
   disk = mockDisk()
-  dir = tempDir()
+  dir = createTempDir()
   warnings = []
   start()
   onTestFinished(() => network.stop())
@@ -135,7 +136,7 @@ test('confirms a post once that was sent just as the Wi-Fi dropped', async () =>
 })
 
 test('confirms each post once if the node and the host are killed with one in flight and others queued', async () => {
-  const file = join(tempDir(), 'outbox.log')
+  const file = join(createTempDir(), 'outbox.log')
   const { client } = startClient(dial, 'Ada', { outboxStore: DiskStore.open(file) })
   for (const text of ['one', 'two', 'three']) client.post(text)
   const isInFlight = () => new Outbox(DiskStore.open(file), () => {}).inFlight.length > 0

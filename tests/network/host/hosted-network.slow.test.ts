@@ -6,7 +6,8 @@ import { dialLocally } from '../../../network/host/local-program.ts'
 import type { Dial } from '../../../network/wire/frames.ts'
 import { builtInProgram } from '../../../network/node/live-node.ts'
 import type { Network } from '../../../network/host/network.ts'
-import { advanceSeconds, rawPeer, startClient, tempDir, useVirtualTime } from '../../cli/support/network.ts'
+import { advanceSeconds, rawPeer, startClient, useVirtualTime } from '../../cli/support/network.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 let network: Network
 let dir: string
@@ -15,7 +16,7 @@ const nodeNamed = (name: string) => network.snapshot().nodes.find((node) => node
 
 beforeEach(() => {
   useVirtualTime()
-  dir = tempDir()
+  dir = createTempDir()
   network = startNetwork(dir)
   onTestFinished(() => network.stop())
 })

@@ -2,13 +2,13 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { NetworkStorage } from '../../../network/host/network-storage.ts'
-import { tempDir } from '../../cli/support/network.ts'
 import { mockDisk } from '../../support/mock-disk.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test('is saved only once every log has caught up, and warns again about the next outage', () => {
   const disk = mockDisk()
   const onWarning = vi.fn()
-  const storage = new NetworkStorage(tempDir(), onWarning)
+  const storage = new NetworkStorage(createTempDir(), onWarning)
   const small = storage.open('small')
   const large = storage.open('large')
   disk.freeBytes = 0
@@ -25,7 +25,7 @@ test('is saved only once every log has caught up, and warns again about the next
 })
 
 test('starts a network beside unrelated files, but not beside a chain whose keys are missing', () => {
-  const dir = tempDir()
+  const dir = createTempDir()
   const open = () => new NetworkStorage(dir, vi.fn()).openRegistry()
   writeFileSync(join(dir, '.DS_Store'), '')
   expect(open().values.size).toBe(0)

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { DiskStore } from '../../../network/node/disk-store.ts'
-import { tempDir } from '../../cli/support/network.ts'
 import { mockDisk } from '../../support/mock-disk.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 let file: string
-beforeEach(() => void (file = join(tempDir(), 'chain.log')))
+beforeEach(() => void (file = join(createTempDir(), 'chain.log')))
 const reopened = () => Object.fromEntries(DiskStore.open(file).values)
 
 test('restores writes and deletions', () => {

@@ -14,8 +14,8 @@ import {
   type Turnout,
 } from '../../../stage/protocol/messages.ts'
 import { Store } from '../../../stage/session/store.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
 import { openRoom } from '../support/room.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const question = {
   id: 'fanout',

@@ -13,7 +13,7 @@ import {
 import { isPresenterOnly, slidePositionEntry, type LabWork } from '../../../stage/protocol/messages.ts'
 import { Room } from '../../../stage/session/room.ts'
 import { Store } from '../../../stage/session/store.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const lab = '03-gossip'
 const workspace = inject('starterWorkspace')

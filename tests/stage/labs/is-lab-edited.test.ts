@@ -2,7 +2,7 @@ import { appendFileSync, cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, inject, test } from 'vitest'
 import { isLabEdited } from '../../../stage/labs/is-lab-edited.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 test('a lab counts as edited once its main file differs from the starter', () => {
   const workspace = createTempDir()

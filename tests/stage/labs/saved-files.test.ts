@@ -15,7 +15,7 @@ import { labEntry, progressEntry } from '../../../stage/protocol/messages.ts'
 import { Room } from '../../../stage/session/room.ts'
 import { FileChangeDetector } from '../../../stage/labs/saved-files.ts'
 import { watchWorkspace } from '../../../stage/labs/workspace.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 let folder: string
 beforeEach(() => void (folder = createTempDir()))

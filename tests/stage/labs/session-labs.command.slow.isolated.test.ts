@@ -1,28 +1,19 @@
-import { cpSync, rmSync } from 'node:fs'
+import { cpSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, inject, onTestFinished, test, vi } from 'vitest'
+import { expect, inject, onTestFinished, test } from 'vitest'
 import { reportProgress } from '../../../cli/labs/room.ts'
-import { projectRoot } from '../../../cli/shared/project.ts'
+import { projectRoot, workspaceRoot } from '../../../cli/shared/project.ts'
 import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import { volunteersEntry } from '../../../stage/protocol/messages.ts'
 import { call } from '../../cli/support/peerlab.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { openRoom } from '../support/room.ts'
 
-/** This setup is hoisted because the CLI resolves the workspace once, at import time. */
-const workspace = vi.hoisted(() => {
-  const fs = process.getBuiltinModule('fs')
-  const os = process.getBuiltinModule('os')
-  return (process.env['PEERLAB_WORKSPACE'] = fs.mkdtempSync(`${os.tmpdir()}/peerlab student `))
-})
-
 test('`lab send` and `lab check` report progress to the workshop session, and ignore reporting errors after the server stops', async () => {
   const room = await openRoom()
-  onTestFinished(() => rmSync(workspace, { recursive: true, force: true }))
   const labs = join('labs', '00-hello')
-  for (const folder of [room.folder, workspace])
-    cpSync(join(inject('starterWorkspace'), labs), join(folder, labs), { recursive: true })
-  cpSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), join(workspace, labs, 'hello.ts'))
+  cpSync(join(inject('starterWorkspace'), labs), join(room.folder, labs), { recursive: true })
+  cpSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), join(workspaceRoot, labs, 'hello.ts'))
   const lab = (...args: readonly string[]) => call(['lab', ...args])
   const presenter = await room.presenter()
 
@@ -51,9 +42,8 @@ test('`lab join` submits the lab’s files to the arena, and fails immediately i
   const played: unknown[] = []
   const play = async (_lab: string, players: readonly unknown[]) => JSON.stringify(played.push(...players))
   const room = await openRoom({ labs: ['00-hello', '10-swarm'], arena: { labs: ['10-swarm'], play } })
-  onTestFinished(() => rmSync(workspace, { recursive: true, force: true }))
   onTestFinished(() => room.close())
-  cpSync(join(room.folder, 'labs'), join(workspace, 'labs'), { recursive: true })
+  cpSync(join(room.folder, 'labs'), join(workspaceRoot, 'labs'), { recursive: true })
   const joinArena = (lab: string) => call(['lab', 'join', lab, '--once', '--name', 'Ann', '--session', room.url])
   expect(await joinArena('swarm')).toMatchObject({
     code: 0,

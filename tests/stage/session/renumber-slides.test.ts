@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { Store } from '../../../stage/session/store.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /** Each word is a slide id. Its first letter is the title, so `b1` and `b2` have the same title. */
 const deck = (ids: string) => ids.split(' ').map((id) => ({ id, title: id[0]! }))

@@ -8,8 +8,9 @@ import { decodeMessage, encodeMessage } from '../../../network/wire/codec.ts'
 import { networkChainEntry, networkFaultsEntry, networkFeedPath } from '../../../stage/protocol/network-messages.ts'
 import { networkPath } from '../../../network/wire/link.ts'
 import { Store } from '../../../stage/session/store.ts'
-import { joinFrame, tempDir } from '../../cli/support/network.ts'
+import { joinFrame } from '../../cli/support/network.ts'
 import { openRoom, type RoomOptions } from '../support/room.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 async function openNetwork(options: RoomOptions = {}) {
   const room = await openRoom({ network: async () => startNetwork, ...options })
@@ -33,7 +34,7 @@ test('applies only valid faults, and only from the presenter', async () => {
 })
 
 test("keeps the faults, the genesis block, and a node's address when the server restarts", async () => {
-  const file = join(tempDir(), 'session.jsonl')
+  const file = join(createTempDir(), 'session.jsonl')
   const runServer = async (faults?: object) => {
     const room = await openNetwork({ store: () => new Store(file) })
     if (faults !== undefined) await (await room.presenter()).sendRaw(setFaults(faults))
@@ -62,7 +63,7 @@ test('refuses a connection from a page with another origin', async () => {
 })
 
 test('explains a damaged registry once, and starts as soon as the presenter has moved it away', async () => {
-  const file = join(tempDir(), 'session.jsonl')
+  const file = join(createTempDir(), 'session.jsonl')
   mkdirSync(`${file}.network`)
   writeFileSync(join(`${file}.network`, 'registry.log'), 'damaged\n')
   const printed = vi.spyOn(console, 'error').mockReturnValue()
@@ -90,7 +91,7 @@ test('answers 1,000 pings in a minute, and drops the node for one more', async (
 })
 
 test("only the presenter can start a fresh chain, which keeps a node's address and clears the result", async () => {
-  const store = new Store(join(tempDir(), 'session.jsonl'))
+  const store = new Store(join(createTempDir(), 'session.jsonl'))
   const recoveries = store.table('recoveries').set('1', { address: 1, name: 'Bo', isBot: false, attack: 3 })
   const room = await openNetwork({ store: () => store })
   onTestFinished(room.close)

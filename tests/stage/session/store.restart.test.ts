@@ -5,7 +5,7 @@ import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import { labCodePath, labWorkPath, newRoomPath } from '../../../stage/protocol/messages.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { openRoom } from '../support/room.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const question = { id: 'fanout', slide: 8, title: 'How many?', text: 'Of 60', kind: 'choice', options: ['all', 'half'] }
 const demo = { specs: [{ scenario: 'gossip', seed: 7 }], playhead: 40, isPlaying: true, speed: 1 }

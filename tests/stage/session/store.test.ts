@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { Store } from '../../../stage/session/store.ts'
 import { wrongTypeVariants } from '../../support/wrong-type-variants.ts'
-import { createTempDir } from '../../cli/support/fakes.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 function newFile() {
   const folder = createTempDir()

@@ -1,6 +1,5 @@
 import { once } from 'node:events'
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { inject } from 'vitest'
 import { WebSocket, type ClientOptions } from 'ws'
@@ -18,6 +17,7 @@ import {
 import { StageServer } from '../../../stage/stage-server.ts'
 import type { StageOptions } from '../../../stage/stage-options.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const key = 'the-leaders-key'
 
@@ -32,7 +32,7 @@ export interface RoomOptions extends Partial<StageOptions> {
 
 /** Starts a shared server with no slides, and returns helpers that act as presenter windows and phones. */
 export async function openRoom({ labs = [], files = {}, ...options }: RoomOptions = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-room-'))
+  const folder = createTempDir()
   for (const [path, text] of Object.entries({ 'index.html': '<head></head>', ...files })) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
@@ -146,9 +146,6 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
     presenterCookie: `peerlab-${port}=${key}`,
     presenter: () => window({ cookie: `peerlab-${port}=${key}` }),
     phone,
-    close: async () => {
-      await server.close()
-      rmSync(folder, { recursive: true, force: true })
-    },
+    close: () => server.close(),
   }
 }

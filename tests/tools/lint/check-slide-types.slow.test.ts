@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const root = join(import.meta.dirname, '..', '..', '..')
 
@@ -10,8 +10,7 @@ const component = (script: string, template: string): string =>
   `<script setup lang="ts">\n${script}\n</script>\n<template>\n${template}\n</template>\n`
 
 it('reports the position of type errors in scripts, templates, component props, and plain TypeScript files', () => {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-types-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir()
   symlinkSync(join(root, 'node_modules'), join(dir, 'node_modules'), 'junction')
   const files = {
     'tsconfig.json': JSON.stringify({ compilerOptions: { strict: true, skipLibCheck: true, types: [] } }),

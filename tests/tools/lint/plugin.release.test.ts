@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { startLinter } from '../../support/linter.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const cwd = path.join(import.meta.dirname, '..', '..', '..')
 const { lint, close } = await startLinter()
@@ -270,18 +270,14 @@ describe('global rules', () => {
   })
 
   it('rejects floating promises and numeric sorts without a comparator', () => {
-    const dir = mkdtempSync(path.join(tmpdir(), 'peerlab-lint-'))
-    try {
-      writeFileSync(path.join(dir, 'x.ts'), 'export const f = async () => [3, 1].sort()\nf()\n')
-      const args = ['node_modules/oxlint/bin/oxlint', '--config', 'oxlint.config.ts', '--format', 'json', dir]
-      const { stdout } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
-      const { diagnostics } = JSON.parse(stdout) as { diagnostics: { code: string }[] }
-      expect(new Set(diagnostics.map(({ code }) => code))).toEqual(
-        new Set(['typescript(no-floating-promises)', 'typescript(require-array-sort-compare)']),
-      )
-    } finally {
-      rmSync(dir, { recursive: true })
-    }
+    const dir = createTempDir()
+    writeFileSync(path.join(dir, 'x.ts'), 'export const f = async () => [3, 1].sort()\nf()\n')
+    const args = ['node_modules/oxlint/bin/oxlint', '--config', 'oxlint.config.ts', '--format', 'json', dir]
+    const { stdout } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
+    const { diagnostics } = JSON.parse(stdout) as { diagnostics: { code: string }[] }
+    expect(new Set(diagnostics.map(({ code }) => code))).toEqual(
+      new Set(['typescript(no-floating-promises)', 'typescript(require-array-sort-compare)']),
+    )
   })
 })
 

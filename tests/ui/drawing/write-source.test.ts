@@ -1,5 +1,4 @@
-import { mkdtempSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { compileFunction } from 'node:vm'
 import { toLink } from '@peerlab/engine'
@@ -12,6 +11,7 @@ import { fromPaths, ringOf, twoCities } from '../../../ui/drawing/presets.ts'
 import { writeTest } from '../../../ui/drawing/write-source.ts'
 import { call } from '../../cli/support/peerlab.ts'
 import { simulate } from './simulate.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 const split: DrawnRun = { ...addNode(twoCities, { x: -40, y: 7 }).run, publisher: 'k', crashed: ['d', 'l'], seed: 4 }
 const linkOf = (run: DrawnRun): string => toLink(specOf(run)!)
@@ -33,7 +33,7 @@ test.for(['gossip', 'gossipsub'] as const)("peerlab run has the page's fingerpri
 })
 
 test('a drawing runs exactly like the same graph in a topology file', async () => {
-  const file = join(mkdtempSync(join(tmpdir(), 'drawing-')), 'links.csv')
+  const file = join(createTempDir(), 'links.csv')
   writeFileSync(file, 'a,b\nb,c\nc,a\nc,d\n')
   const spec = specOf(fromPaths(Array(4).fill([0, 0]), 'abca cd'))!
   const fromFile = await fingerprintOf(toLink({ ...spec, drawing: undefined }), '--topology', file)

@@ -1,15 +1,14 @@
 /** Tests how the overview summarizes the progress file that `peerlab lab` writes. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { ProgressFile } from '../../../../cli/labs/progress.ts'
 import { progressFileIn, readLabProgress } from '../../../../stage/labs/lab-progress.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { wrongTypeVariants } from '../../../support/wrong-type-variants.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-progress-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 let workspaces = 0
 

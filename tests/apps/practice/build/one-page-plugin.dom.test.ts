@@ -5,8 +5,8 @@ import type { Manifest } from '../../../../course/labs/manifest.ts'
 import { onePagePlugin } from '../../../../apps/practice/build/one-page-plugin.ts'
 import { readmePlugin, renderReadme } from '../../../../ui/labs/code/readme-plugin.ts'
 import { writeFiles } from '../../../cli/support/class.ts'
-import { createTempDir } from '../../../cli/support/fakes.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const defaultOf = (code: string | undefined): unknown => JSON.parse(code!.replace('export default ', ''))
 

@@ -1,7 +1,6 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { renderExam } from '../../../../cli/class/exam/exam-files.ts'
 import { FrozenSheets, listExamDirectories } from '../../../../cli/class/exam/frozen-sheets.ts'
 import { findAnswered, gradeExam, toScores, type ExamResults } from '../../../../cli/class/exam/grade-exam.ts'
@@ -11,9 +10,9 @@ import { studentWithId } from '../../../../cli/class/roster/student.ts'
 import { expectTranscript } from '../../../support/transcript.ts'
 import { formatError } from '../../support/class-data.ts'
 import { freezeSheets, sheetOf } from '../../support/exam-sheets.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-const exam = { out: mkdtempSync(join(tmpdir(), 'peerlab-exam-')), name: 'midterm' }
-afterAll(() => rmSync(exam.out, { recursive: true }))
+const exam = { out: createTempDir(), name: 'midterm' }
 
 const ann = { ...studentWithId('002'), name: 'Ann Müller', email: 'ann@example.test' }
 const bob = { ...studentWithId('001'), name: 'Bob <script>', email: 'bob@example.test' }

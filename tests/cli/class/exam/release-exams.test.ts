@@ -1,7 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { warnAboutAbsences, withExamReviews } from '../../../../cli/class/exam/release-exams.ts'
 import { examSection } from '../../../../cli/class/outputs/exam-section.ts'
 import { questionStatistics } from '../../../../cli/class/outputs/item-analysis.ts'
@@ -9,9 +6,9 @@ import type { ScoredAssignment } from '../../../../cli/class/term/scored-assignm
 import { studentOf } from '../../support/class-data.ts'
 import { freezeSheets, sheetOf } from '../../support/exam-sheets.ts'
 import { exam, gradeTerm } from '../../support/term-data.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-const out = mkdtempSync(join(tmpdir(), 'peerlab-exam-review-'))
-afterAll(() => rmSync(out, { recursive: true }))
+const out = createTempDir()
 
 const forward = [{ text: 'rumor', to: 'Q' }]
 const trace = [{ event: 'rumor', from: 'P', actions: [] }]

@@ -1,6 +1,5 @@
 /** Tests `class new` and the autograder exports with modules that would give away their solutions. */
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import type * as Handout from '../../../../cli/class/handout/handout.ts'
@@ -12,6 +11,7 @@ import { copyWorkspace } from '../../../released/releases.ts'
 import { writeFiles } from '../../support/class.ts'
 import { terminal } from '../../support/terminal.ts'
 import { inWorkspace, runCli, workspace } from '../../support/workspace.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const { prepareHandout } = await inWorkspace<typeof Handout>('class/handout/handout.ts')
 const { moduleFiles } = await inWorkspace<typeof Files>('class/handout/module-files.ts')
@@ -93,10 +93,9 @@ it('refuses checks that only pass if other nodes run the solution', () => {
 
 it("writes nothing if a module's protocol solves its lab, although the text differs from the solution", async () => {
   useReleasedModule()
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-handout-test-'))
+  const dir = createTempDir()
   const { code, err } = await runCli(`class new ${join(dir, 'students')} --key ${join(dir, 'key')} --labs relays`)
   const written = readdirSync(dir)
-  rmSync(dir, { recursive: true })
   expect({ code, written }).toEqual({ code: 1, written: [] })
   expect(err).toMatch(/protocols\/relays\.ts: Relay passes[^]*--allow-solutions/)
 })

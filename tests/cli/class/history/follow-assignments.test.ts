@@ -1,12 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { followAssignments } from '../../../../cli/class/history/follow-assignments.ts'
 import { emptyHistory } from '../../../../cli/class/history/history.ts'
 import { studentFileName } from '../../../../cli/class/outputs/file-names.ts'
 import { errorTextOf, studentOf } from '../../support/class-data.ts'
 import { freezeSheets, sheetOf } from '../../support/exam-sheets.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const students = [studentOf('ann', { earlierRows: [{ id: 'old', name: '', email: '' }] }), studentOf('bob')]
 
@@ -26,8 +24,7 @@ function declare(text: string) {
 
 /** Runs one class file after another. Each of the first assignments has a manual grade that names it. */
 function follow(files: string[], { isLegacy = false, hasGrades = true, forgets = false } = {}) {
-  const out = mkdtempSync(join(tmpdir(), 'peerlab-renames-'))
-  onTestFinished(() => rmSync(out, { recursive: true }))
+  const out = createTempDir()
   const first = declare(files[0])
   for (const { name, labs } of first.filter(({ kind }) => kind === 'exam'))
     freezeSheets({ out, name }, sheetOf(students[0], 'A', labs))

@@ -12,8 +12,8 @@ import { copyRelease } from '../../../released/releases.ts'
 import { keywordGrader } from '../../support/class.ts'
 import { studentOf } from '../../support/class-data.ts'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
-import { createTempDir } from '../../support/fakes.ts'
 import { gossipWith, type Files } from '../../support/graded-class.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const firstRelease = resolve(import.meta.dirname, '../../../released/1ec9040')
 const roster = 'id,name\nann,Ann Ash\nbob,Bob Birch\ncem,Cem Cedar\n'

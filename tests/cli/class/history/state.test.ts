@@ -1,16 +1,15 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { emptyHistory } from '../../../../cli/class/history/history.ts'
 import { ClassState, readStoredClass, stateFile } from '../../../../cli/class/history/state.ts'
 import { gossip, reportOf } from '../../support/class.ts'
 import { labSubmissionOf, settingsOf } from '../../support/class-data.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 let out: string
-beforeEach(() => void (out = mkdtempSync(join(tmpdir(), 'peerlab-state-'))))
-afterEach(() => rmSync(out, { recursive: true }))
+beforeEach(() => void (out = createTempDir()))
 
 describe('ClassState', () => {
   it.each([

@@ -1,18 +1,15 @@
 /** Tests which of a student's files is graded and which submission time applies. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { planGrading } from '../../../../cli/class/plan-grading.ts'
 import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
 import { blobId, starterText } from '../../../../cli/grading/lab/starter.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { keywordGrader } from '../../support/class.ts'
 import { gossip, gossipWith, graded, writeClass, type Files } from '../../support/graded-class.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 let folder: string
-beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'peerlab-versions-'))))
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => (folder = createTempDir()))
 
 // The fake grader gives these two files 25 and 10 points.
 const ann = gossipWith('deliver', 'spread')
@@ -94,7 +91,7 @@ describe('several versions of a lab file', () => {
       fc.asyncProperty(versions, async (names) => {
         const files = names.map((name, i) => [`ann/${name}`, { text: gossipWith('spread', `v${i}`), time: day(i + 1) }])
         const { labSubmissions } = await planGrading(
-          writeClass(mkdtempSync(join(folder, 'c-')), Object.fromEntries(files) as Files),
+          writeClass(createTempDir(), Object.fromEntries(files) as Files),
           day(30),
           { createGrader: () => keywordGrader() },
         )

@@ -17,8 +17,9 @@ import { OutputFolder } from '../../../../cli/class/platforms/write-package.ts'
 import { runCommandLine } from '../../../../cli/main.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { filesOf, gossip } from '../../support/class.ts'
-import { createTempDir, cliErrorOf, replace, restoreAfterEach } from '../../support/fakes.ts'
+import { cliErrorOf, replace, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 beforeEach(() => process.chdir(createTempDir()))

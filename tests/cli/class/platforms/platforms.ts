@@ -3,11 +3,11 @@
  * packages.
  */
 import { execFile, execFileSync } from 'node:child_process'
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { projectRoot } from '../../../../cli/shared/project.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 export interface ProcessResult {
   readonly code: number
@@ -17,7 +17,7 @@ export interface ProcessResult {
 
 /** A temporary directory and the tools for one test. */
 export class Workbench {
-  readonly folder = mkdtempSync(join(tmpdir(), 'peerlab-graders-'))
+  readonly folder = createTempDir()
   /** A PATH with an npm that logs its arguments, and with the Node that runs the tests. */
   readonly #path: string
 
@@ -40,10 +40,6 @@ export class Workbench {
     const installNpm = `ln -s "${join(this.folder, 'bin', 'npm')}" "${bin}/npm"`
     writeFileSync(join(bin, 'apt-get'), `#!/bin/sh\nif [ "$1" = install ]; then ${installNpm}; fi\n`, { mode: 0o755 })
     return bin
-  }
-
-  dispose(): void {
-    rmSync(this.folder, { recursive: true, force: true })
   }
 
   /** Runs a program and waits for it to exit. */

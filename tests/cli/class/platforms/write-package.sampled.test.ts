@@ -1,10 +1,9 @@
 /** Tests what the autograder packages must and must not contain. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { build, type BuildFailure } from 'esbuild'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { classroom50Files } from '../../../../cli/class/platforms/classroom50.ts'
 import { graderPackage } from '../../../../cli/class/platforms/grader-lock.ts'
 import { gradescopeFiles } from '../../../../cli/class/platforms/gradescope.ts'
@@ -18,6 +17,7 @@ import { projectRoot } from '../../../../cli/shared/project.ts'
 import { call, peerlab } from '../../support/peerlab.ts'
 import { modesIn } from './platforms.ts'
 import { releaseTest, isRelease } from '../../../support/sample.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const lab = findManifest('03-gossip')
 const key = new TextEncoder().encode('0123456789abcdef0123456789abcdef')
@@ -37,9 +37,8 @@ const pathsContaining = (files: PackageFiles, data: Uint8Array): string[] =>
 
 let folder = ''
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab packages '))
+  folder = createTempDir()
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 describe.each(packages)('the package for %s', (platform, files) => {
   it('contains no slides, solutions, known-wrong solutions, tests, other labs, or installed packages', () => {
@@ -59,7 +58,7 @@ describe.each(packages)('the package for %s', (platform, files) => {
 
   // The packages share their copy of the grader.
   it.runIf(isRelease || platform === 'Gradescope')('contains every file that the grader imports', async () => {
-    const directory = mkdtempSync(join(folder, 'imports '))
+    const directory = createTempDir()
     new OutputFolder(join(directory, 'out')).write(files)
     const root = join(directory, 'out', dirname([...files.keys()].find((path) => path.endsWith('/cli/main.ts'))!), '..')
     const entries = [

@@ -1,13 +1,12 @@
 /** A roster must yield the same students regardless of how the file was saved, or else fail with a clear error. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { readRoster } from '../../../../cli/class/roster/read-roster.ts'
 import type { Roster, RosterOptions } from '../../../../cli/class/roster/roster.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-rosters-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 function read(content: string | Uint8Array, options?: RosterOptions): Roster {
   writeFileSync(join(folder, 'roster.csv'), content)

@@ -1,8 +1,7 @@
 /** Tests which roster rows and cells are accepted, skipped, or rejected. */
-import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { isBlank, trailingNumber, cleanCell } from '../../../../cli/class/roster/cells.ts'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import { readRoster } from '../../../../cli/class/roster/read-roster.ts'
@@ -10,6 +9,7 @@ import { readTable } from '../../../../cli/class/roster/read-table.ts'
 import { parseRoster, type Roster, type RosterOptions } from '../../../../cli/class/roster/roster.ts'
 import { displayName, type Student } from '../../../../cli/class/roster/student.ts'
 import { expectMessages } from '../../../support/transcript.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const roster = (text: string, options?: RosterOptions): Roster => parseRoster(text, 'a.csv', options)
 
@@ -123,8 +123,7 @@ it.each([
 })
 
 it('rejects a roster file that is missing, oversized, or a workbook, and reports a guessed encoding', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-roster-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTempDir()
   const file = join(folder, 'a.csv')
   const remarksOn = (text: string, encoding: BufferEncoding = 'latin1', options?: RosterOptions): string => {
     writeFileSync(file, text, encoding)

@@ -1,8 +1,7 @@
 /** Reading a submission's directory must never harm the machine that grades it. */
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, utimesSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { chmodSync, mkdirSync, symlinkSync, truncateSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { CodeFile } from '../../../../cli/grading/submission/code-file.ts'
 import { diskFile } from '../../../../cli/grading/submission/entries.ts'
 import { findSubmissions } from '../../../../cli/class/submissions/find-submissions.ts'
@@ -12,14 +11,13 @@ import { isStarter } from '../../../../cli/grading/submission/starter-detection.
 import { UsageError } from '../../../../cli/shared/failure.ts'
 import { blobId } from '../../../../cli/grading/lab/starter.ts'
 import { gossip, writeFiles } from '../../support/class.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 let folder: string
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-submissions-'))
+  folder = createTempDir()
 })
-
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const found = async () => (await findSubmissions(folder, { manifests: [gossip], people: null })).submissions
 const submissionsIn = async (): Promise<string[]> => (await found()).map(({ name }) => name)
@@ -110,10 +108,10 @@ describe('a hostile or malformed submission', () => {
   it.skipIf(process.platform === 'win32' || process.getuid?.() === 0)(
     'an unreadable directory is reported',
     async () => {
-      writeFiles(folder, { 'ann/gossip.ts': 'a', 'ann/inner/x.ts': '' })
+      writeFiles(folder, { 'ann/gossip.ts': 'a', 'ann/inner/x.ts': '', 'bob/gossip.ts': 'b' })
       chmodSync(join(folder, 'ann/inner'), 0)
+      onTestFinished(() => chmodSync(join(folder, 'ann/inner'), 0o755))
       expect((await read()).remarks![0]).toContain("couldn't read inner/")
-      chmodSync(join(folder, 'ann/inner'), 0o755)
     },
   )
 

@@ -1,18 +1,17 @@
 /** Tests how the entries in a download are grouped into submissions and matched to students. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import type { Student } from '../../../../cli/class/roster/student.ts'
 import { findSubmissions, type FoundSubmissions } from '../../../../cli/class/submissions/find-submissions.ts'
 import { matchStudents } from '../../../../cli/class/submissions/match-students.ts'
 import type { Owner } from '../../../../cli/class/submissions/platform-names.ts'
 import { gossip } from '../../support/class.ts'
 import { studentOf } from '../../support/class-data.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-find-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = createTempDir()
 
 /** Searches an archive of these empty files. The optional roster lists ann, bob, and cem. */
 async function find(paths: readonly string[], hasRoster: boolean): Promise<FoundSubmissions> {

@@ -1,5 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ExecutionError, UsageError } from '../../../../cli/shared/failure.ts'
@@ -9,15 +8,13 @@ import { Output } from '../../../../cli/shared/output.ts'
 import { call } from '../../support/peerlab.ts'
 import { classroom50Environment } from './classroom50-environment.ts'
 import { samples } from './sample-reports.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 let dir = ''
 beforeEach(() => {
-  dir = mkdtempSync(join(tmpdir(), 'peerlab report '))
+  dir = createTempDir()
 })
-afterEach(() => {
-  vi.unstubAllEnvs()
-  rmSync(dir, { recursive: true, force: true })
-})
+afterEach(() => vi.unstubAllEnvs())
 
 const reports = samples['a mixture']!
 

@@ -6,7 +6,7 @@ import { bundleLab, bundleScript } from '../../../../compiler/labs/bundle.ts'
 import { LabProblem, readLabFile } from '../../../../compiler/labs/lab-file.ts'
 import { bundleLoader } from '../../../../cli/grading/lab/load-bundle.ts'
 import { writeFiles } from '../../support/class.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 type Files = { readonly [path: string]: string }
 

@@ -7,7 +7,8 @@ import { compile } from '../../../../cli/grading/languages/index.ts'
 import { runTool } from '../../../../cli/grading/languages/run-tool.ts'
 import { cachedSdk, withLock } from '../../../../cli/grading/languages/sdk-cache.ts'
 import { findGo, findRust } from '../../../../cli/grading/languages/toolchains.ts'
-import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -11,7 +11,8 @@ import {
   detectLanguage,
   languagesOf,
 } from '../../../../cli/grading/languages/index.ts'
-import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -1,18 +1,18 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { buildPrograms } from '../../../../cli/grading/programs/build-programs.ts'
 import { contractFile, engineFile, graderPrograms, programSources } from '../../../../cli/grading/programs/programs.ts'
 import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { engineEntries } from '../../../../compiler/engine-entries.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const labs = readManifests().map(({ id }) => id)
 
 test("the grader's programs share one copy of the engine, and the build cache tracks every source file that they use", async () => {
-  const dir = mkdtempSync(join(projectRoot, 'node_modules', 'programs '))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir(join(projectRoot, 'node_modules'))
   const inputs = await buildPrograms(dir, labs)
   // The lockfile covers changes to dependencies.
   const projectInputs = inputs.filter((path) => !path.includes('node_modules/'))

@@ -1,20 +1,19 @@
 import { execFileSync } from 'node:child_process'
-import fs, { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import fs, { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { receiveMessageOnPort } from 'node:worker_threads'
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { createBridge } from '../../../../cli/grading/sandbox/bridge.ts'
 import { createSandboxCaller } from '../../../../cli/grading/sandbox/connection.ts'
 import { LineChannel, maxLineBytes } from '../../../../cli/grading/sandbox/line-channel.ts'
 import { hasNamedPipes } from '../../../../cli/grading/sandbox/sandbox.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { replaceBuiltin } from '../../support/replace-builtin.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab-channel-'))
+const dir = createTempDir()
 const file = join(dir, 'data')
-afterAll(() => rmSync(dir, { recursive: true, force: true }))
 
 /** Reads a line from a channel that contains this text. Returns the error's name if the read throws. */
 function readLineFrom(text: string): string | undefined {

@@ -4,7 +4,8 @@ import { expect, test, vi } from 'vitest'
 import { bundleOnce } from '../../../../cli/grading/bundler.ts'
 import { findProtections } from '../../../../cli/grading/sandbox/protections.ts'
 import { writeFiles } from '../../support/class.ts'
-import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -1,5 +1,5 @@
 /** Tests what student code can access, both from its realm and after escaping into the sandbox process. */
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { readFileSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { drawKeyPair, Run, sign, type Random, type RunSpec } from '@peerlab/engine'
@@ -13,6 +13,7 @@ import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { close, listening } from '../../support/ports.ts'
 import { folderWith, isolated, isolatedSource, printed } from '../isolated.ts'
 import * as gossipSolution from '../../../../solutions/03-gossip/gossip.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const solution = join(foldersOf('03-gossip').solution, 'gossip.ts')
 const cleanups: (() => unknown)[] = []
@@ -339,8 +340,7 @@ test("code that escapes its realm can't access the network, even without namespa
 })
 
 test.skipIf(process.platform === 'win32')('runs code when the temporary directory is behind a symlink', async () => {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab lab '))
-  cleanups.push(() => rmSync(dir, { recursive: true, force: true }))
+  const dir = createTempDir()
   symlinkSync(tmpdir(), join(dir, 'link'))
   const before = process.env['TMPDIR']
   cleanups.push(() => (before === undefined ? delete process.env['TMPDIR'] : (process.env['TMPDIR'] = before)))

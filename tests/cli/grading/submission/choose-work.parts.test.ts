@@ -1,7 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { writeFiles } from '../../../../cli/grading/languages/compiler.ts'
@@ -9,6 +6,7 @@ import { chooseWork } from '../../../../cli/grading/submission/choose-work.ts'
 import { diskFolder } from '../../../../cli/grading/submission/entries.ts'
 import { scanSubmission } from '../../../../cli/grading/submission/scan.ts'
 import { solutionText } from '../../../../cli/labs/starter/solution-text.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const capstone = findManifest('17-full-node')
 const starters = Object.fromEntries(capstone.files.map((file) => [file, starterText(capstone, file)]))
@@ -16,8 +14,7 @@ const gossip = solutionText('03-gossip', 'gossip.ts')
 const node = solutionText(capstone.id, 'full-node.ts')
 
 async function choose(lab: string, files: Record<string, string>) {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-parts-'))
-  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir()
   writeFiles(
     dir,
     Object.entries(files).map(([path, text]) => ({ path, text })),

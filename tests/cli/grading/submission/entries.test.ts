@@ -1,14 +1,14 @@
 /** Tests real-world ZIP variants. Readable archives must be graded, and unreadable ones reported. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32, deflateRawSync } from 'node:zlib'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { findSubmissions } from '../../../../cli/class/submissions/find-submissions.ts'
 import { readZip } from '../../../../cli/grading/submission/read-zip.ts'
 import type { LabSubmission } from '../../../../cli/class/submissions/lab-submission.ts'
 import { readLabSubmissions } from '../../../../cli/class/submissions/read-lab-submissions.ts'
 import { gossip } from '../../support/class.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 interface Packed {
   readonly name: string | Buffer
@@ -79,8 +79,7 @@ function pack(files: readonly Packed[], { is64 = false, count = files.length } =
   return Buffer.concat([...parts, ...directory, ...(is64 ? end64 : []), end])
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-archives-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 async function readSubmission(archive: Buffer): Promise<LabSubmission> {
   writeFileSync(join(folder, 'ann.zip'), archive)

@@ -1,16 +1,16 @@
 import { fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { launchConfigurations } from '../../../../cli/setup/init/launch-config.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { InspectorClient } from '../../support/inspector-client.ts'
 import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 test("pauses at the student's breakpoint and then in the failing handler", { timeout: 120_000 }, async () => {
-  const workspace = realpathSync(mkdtempSync(join(tmpdir(), 'peerlab debug ')))
+  const workspace = createTempDir()
   const file = join(workspace, 'labs', '03-gossip', 'gossip.ts')
   cpSync(join(labsFolder, '03-gossip'), dirname(file), { recursive: true })
   const solution = readFileSync(join(projectRoot, 'solutions', '03-gossip', 'gossip.ts'), 'utf8')
@@ -24,7 +24,6 @@ test("pauses at the student's breakpoint and then in the failing handler", { tim
   onTestFinished(async () => {
     command.kill()
     await closed
-    rmSync(workspace, { recursive: true })
   })
   let stdout = ''
   let stderr = ''

@@ -6,8 +6,9 @@ import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { compiledStarter, sdkDir } from '../../../../cli/grading/languages/index.ts'
 import type * as Doctor from '../../../../cli/setup/doctor/check-language.ts'
 import { fakeGrader } from '../../support/fake-grader.ts'
-import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
 import { beginWithLabs, inWorkspace, namesIn, progress, runCli, workspace } from '../../support/workspace.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const { checkLanguage, languagesToCheck } = await inWorkspace<typeof Doctor>('setup/doctor/check-language.ts')
 

@@ -1,6 +1,5 @@
 /** Tests how `peerlab lab watch` detects saved files and keypresses. */
-import { mkdirSync, mkdtempSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import type { ReadStream } from 'node:tty'
@@ -8,6 +7,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { reportProgress } from '../../../../cli/labs/room.ts'
 import { controlC, toLatinKeys, onKeys } from '../../../../cli/labs/watch/keys.ts'
 import { pollIntervalMs, onSave } from '../../../../cli/labs/watch/on-save.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 let dir: string
 let saves: number
@@ -23,7 +23,7 @@ const setTime = (seconds: number): void => utimesSync(join(dir, 'hello.ts'), sec
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-  dir = mkdtempSync(join(tmpdir(), 'peerlab saves '))
+  dir = createTempDir()
   write('first')
   setTime(1000)
   saves = 0
@@ -33,7 +33,6 @@ beforeEach(() => {
 afterEach(() => {
   stop()
   vi.useRealTimers()
-  rmSync(dir, { recursive: true, force: true })
 })
 
 describe('onSave', () => {

@@ -13,9 +13,10 @@ import { saveDownloadedStarters } from '../../../../cli/setup/save-downloaded-st
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { messageBoard } from '../../../../course/labs/message-board.ts'
 import { blobId } from '../../../../course/labs/starter.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 import lock from '../../../../package-lock.json' with { type: 'json' }
 import { writeFiles } from '../../support/class.ts'
-import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
 
 restoreAfterEach()
 

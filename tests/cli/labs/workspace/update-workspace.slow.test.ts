@@ -11,10 +11,11 @@ import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { checkStarters } from '../../../../cli/setup/packaging/check-starters.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { filesOf, gossip, writeFiles } from '../../support/class.ts'
-import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 import { readLabText } from '../../../../cli/labs/read-lab-text.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 

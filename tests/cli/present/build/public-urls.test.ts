@@ -5,7 +5,7 @@ import { footerHtml } from '../../../../apps/book/footer.ts'
 import { addPublicUrls, checkPublicUrls, type PublicUrls } from '../../../../cli/present/build/public-urls.ts'
 import { withHead } from '../../../../shared/page-head.ts'
 import { writeFiles } from '../../support/class.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const page = (root: string) =>
   withHead(`<title></title>${footerHtml}`, { title: 'A', description: 'B', imageUrl: `${root}read/a.png` })

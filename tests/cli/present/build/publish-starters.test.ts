@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { publishStarters } from '../../../../cli/present/build/publish-starters.ts'
 import { blobId } from '../../../../course/labs/starter.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const starters = { 'node.ts': "export { text } from './helper.ts'\n", 'helper.ts': "export const text = 'starter'\n" }
 const solved = "export const text = 'solved'\n"
@@ -19,7 +19,7 @@ function write(path: string, text: string): void {
 }
 
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'peerlab-starters-'))
+  root = createTempDir()
   const files = Object.entries(starters)
   for (const [file, text] of files) write(`labs/one/${file}`, text)
   const starter = Object.fromEntries(files.map(([file, text]) => [file, blobId(text)]))
@@ -28,7 +28,6 @@ beforeEach(() => {
     JSON.stringify({ id: 'one', files: Object.keys(starters), exports: ['text'], starter }),
   )
 })
-afterEach(() => rmSync(root, { recursive: true, force: true }))
 
 test.each(['node.ts', 'helper.ts'])('publishes the starter when %s is solved in a clone', async (file) => {
   for (const command of ['init', 'add .']) execFileSync('git', command.split(' '), { cwd: root, stdio: 'ignore' })

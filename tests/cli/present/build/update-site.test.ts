@@ -1,19 +1,18 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { listFiles, recordFile } from '../../../../cli/present/build/site-record.ts'
 import { updateSite } from '../../../../cli/present/build/update-site.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 type Files = Readonly<Record<string, string>>
 
 let root: string
 let siteDir: string
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'peerlab-update-'))
+  root = createTempDir()
   siteDir = join(root, 'site')
 })
-afterEach(() => rmSync(root, { recursive: true }))
 
 function write(dir: string, files: Files): void {
   for (const [path, text] of Object.entries(files)) {

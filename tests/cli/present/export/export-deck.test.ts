@@ -18,8 +18,9 @@ import {
 } from '../../../../cli/present/export/page-scripts.ts'
 import { readDecks } from '../../../../cli/present/start/decks.ts'
 import type { withStageServer } from '../../../../cli/present/start/serve-stage.ts'
-import { fakePorts, createTempDir, cliErrorOf, replace, restoreAfterEach } from '../../support/fakes.ts'
+import { fakePorts, cliErrorOf, replace, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -1,14 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll } from 'vitest'
 import { readCourse } from '../../../../cli/present/plan/read-course.ts'
 import { writeFiles } from '../../support/class.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 /** Gives a test file a directory for its plans, and for a course that's small enough to list. */
 export function usePlanDir() {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-plans-'))
-  afterAll(() => rmSync(dir, { recursive: true }))
+  const dir = createTempDir()
 
   function write(name: string, text: string): string {
     writeFiles(dir, { [name]: text })

@@ -11,7 +11,7 @@ import type { Context } from '../../../../cli/shared/context.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { assembleSlides } from '../../../../course/decks/assemble-slides.ts'
 import { readModules } from '../../../support/decks.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const course = readCourse()
 

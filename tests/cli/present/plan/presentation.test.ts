@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { builtInPlans } from '../../../../cli/present/plan/find-plan.ts'
 import { resolvePresentation } from '../../../../cli/present/plan/presentation.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-const dir = mkdtempSync(join(tmpdir(), 'peerlab-presentation-'))
-afterAll(() => rmSync(dir, { recursive: true }))
+const dir = createTempDir()
 
 function writePlan(name: string, yaml: string): string {
   writeFileSync(join(dir, name), yaml)

@@ -1,7 +1,6 @@
-import { sep } from 'node:path'
 import { test } from 'vitest'
 import { readPlan } from '../../../../cli/present/plan/read-plan.ts'
-import { expectMessages } from '../../../support/transcript.ts'
+import { expectMessages, normalizePaths } from '../../../support/transcript.ts'
 import { restoreAfterEach } from '../../support/fakes.ts'
 import { usePlanDir } from './plan-dir.ts'
 
@@ -39,7 +38,9 @@ write(
 function warningsFor(plan: string): readonly string[] {
   process.chdir(dir)
   write('plan.yaml', plan)
-  return readPlan('plan.yaml', course).warnings.map((warning) => `Warning: ${warning.replaceAll(dir + sep, '')}`)
+  return readPlan('plan.yaml', course).warnings.map(
+    (warning) => `Warning: ${normalizePaths(warning, { dir }).replaceAll('<dir>/', '')}`,
+  )
 }
 
 test('a mistake in a plan is reported with its line, its value, and a fix', () =>

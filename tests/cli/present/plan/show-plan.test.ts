@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { writeFiles } from '../../support/class.ts'
 import { expectCommands } from '../../support/commands.ts'
-import { createTempDir } from '../../support/fakes.ts'
 import { builtInPlans } from '../../../../cli/present/plan/find-plan.ts'
 import { call } from '../../support/peerlab.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const meetup = `title: Gossip night
 starts: 18:30

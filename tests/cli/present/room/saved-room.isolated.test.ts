@@ -1,19 +1,13 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import type { Context } from '../../../../cli/shared/context.ts'
 import { openSession, sessionsDir } from '../../../../cli/present/room/saved-room.ts'
+import { workspaceRoot } from '../../../../cli/shared/project.ts'
 import { getOrCreatePresenterToken } from '../../../../stage/http/presenter-token.ts'
 import { Store } from '../../../../stage/session/store.ts'
 
-/** Set the workspace before the imports run, because the CLI reads it only once. */
-const workspace = vi.hoisted(() => {
-  const fs = process.getBuiltinModule('fs')
-  const os = process.getBuiltinModule('os')
-  return (process.env['PEERLAB_WORKSPACE'] = fs.mkdtempSync(`${os.tmpdir()}/peerlab-saved-room-`))
-})
 mkdirSync(sessionsDir, { recursive: true })
-afterAll(() => rmSync(workspace, { recursive: true, force: true }))
 
 test.each([
   ['a newer Peerlab saved it', 3030, '{"peerlab":"room","version":4}\n["votes q","1",0]'],
@@ -36,6 +30,6 @@ test.each([
 })
 
 test('replaces an empty presenter token, which anyone could guess', () => {
-  writeFileSync(join(workspace, '.peerlab', 'leader-key'), '')
-  expect(getOrCreatePresenterToken(workspace)).toHaveLength(22)
+  writeFileSync(join(workspaceRoot, '.peerlab', 'leader-key'), '')
+  expect(getOrCreatePresenterToken(workspaceRoot)).toHaveLength(22)
 })

@@ -1,10 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { findDeck, readDecks, type Deck } from '../../../../cli/present/start/decks.ts'
 import { findContents } from '../../../../course/modules/find-modules.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const ids = ['01-download', '03-gossip', '06a-libp2p', '10-gossip-attacks']
 const titles = ['Servers and peers', 'Gossip', 'Transports, and more', 'Spam and peers']
@@ -13,14 +13,12 @@ let folder: string
 let decks: readonly Deck[]
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-decks-'))
+  folder = createTempDir()
   for (const name of [...ids, '11-empty', 'theme']) mkdirSync(join(folder, 'slides', name), { recursive: true })
   for (const [i, name] of ids.entries())
     writeFileSync(join(folder, 'slides', name, 'slides.md'), `---\ntitle: ${titles[i]}\n---\n`)
   decks = readDecks(findContents([folder]).modules)
 })
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('deck lookup', () => {
   it('lists the directories that contain slides, in course order', () => {

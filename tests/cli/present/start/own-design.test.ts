@@ -1,15 +1,14 @@
 /** Tests how `peerlab start` prepares a deck that has its own design. */
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { deckWarnings } from '../../../../cli/present/start/deck-warnings.ts'
 import { ownDesignDecks } from '../../../../cli/present/start/own-design.ts'
 import { scenarioList } from '../../../../cli/present/start/scenario-list.ts'
 import { addModuleRoot } from '../../support/module-root.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-deck-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 function writeFile(path: string, text = ''): string {
   const file = join(folder, path)

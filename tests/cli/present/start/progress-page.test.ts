@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { answerWhileBuilding, pollHeader } from '../../../../cli/present/start/progress-page.ts'
 import { ExecutionError } from '../../../../cli/shared/failure.ts'
 import { openRoom } from '../../../stage/support/room.ts'
 import { fakeBuilds } from './fake-builds.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const browser = { accept: 'text/html' }
 const poll = { [pollHeader]: '1' }
@@ -13,7 +13,7 @@ const audience = { 'x-forwarded-for': '192.168.1.7' }
 
 async function serve() {
   const { builds, runs } = fakeBuilds()
-  const built = mkdtempSync(join(tmpdir(), 'peerlab-built-'))
+  const built = createTempDir()
   writeFileSync(join(built, 'index.html'), '<head></head>The app')
   writeFileSync(join(built, 'one.json'), '[]')
   const apps = ['decks', 'phone', 'read', 'stills'].map((app) => [app, () => builds.get(app).directory])
@@ -21,10 +21,7 @@ async function serve() {
     ...Object.fromEntries(apps),
     answerWhileBuilding: (app, exchange) => answerWhileBuilding(builds, app, exchange, { showsPage: true }),
   })
-  onTestFinished(async () => {
-    await room.close()
-    rmSync(built, { recursive: true })
-  })
+  onTestFinished(() => room.close())
   const get = (path: string, headers = {}) => fetch(room.url + path, { headers })
   const textOf = async (path: string, headers = {}) => await (await get(path, headers)).text()
   return { runs, built, get, textOf }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { runBuilder } from '../../../../cli/present/start/run-builder.ts'
 import { readProgress } from '../../../../shared/build-progress.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const progressModule = new URL('../../../../shared/build-progress.ts', import.meta.url).href
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { SlideServer } from '../../../../cli/present/start/slide-server.ts'
 import { unusedPort } from '../../support/ports.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 let folder: string
 

@@ -5,10 +5,11 @@ import { gzipSync, zstdCompressSync } from 'node:zlib'
 import { expect, test, vi } from 'vitest'
 import { readTraces } from '../../../../cli/present/trace/read-traces.ts'
 import { showTrace } from '../../../../cli/present/trace/show-trace.ts'
-import { createTempDir, cliErrorOf } from '../../support/fakes.ts'
+import { cliErrorOf } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { writeFiles } from '../../support/class.ts'
 import { expectCommands } from '../../support/commands.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const event = (type: number, peer: string, millis: number, detail: object): string =>
   JSON.stringify({ type, peerID: btoa(peer), timestamp: 1e15 + millis * 1e6, ...detail })

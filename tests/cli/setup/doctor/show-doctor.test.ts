@@ -13,8 +13,10 @@ import type * as Doctor from '../../../../cli/setup/doctor/show-doctor.ts'
 import { ExecutionError } from '../../../../cli/shared/failure.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { fakeGrader } from '../../support/fake-grader.ts'
-import { fakePorts, createTempDir, replace, restoreAfterEach } from '../../support/fakes.ts'
+import { fakePorts, replace, restoreAfterEach } from '../../support/fakes.ts'
 import { beginWithLabs, inWorkspace, namesIn, runCli } from '../../support/workspace.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
+import { normalizePaths } from '../../../support/transcript.ts'
 
 await inWorkspace<typeof Doctor>('setup/doctor/show-doctor.ts')
 
@@ -49,11 +51,10 @@ async function doctor(line: string, diskError?: unknown) {
 
 test('prints one line per check, and exits with code 0 if they all pass', async () => {
   const { code, out } = await doctor('doctor')
-  const text = out
-    .replace(process.execPath, '<browser>')
-    .replace(/(?<=Node |esbuild )\d+\.\d+\.\d+/g, '<version>')
-    .replaceAll(projectRoot, '<project>')
-  await expect(text).toMatchFileSnapshot('snapshots/doctor.txt')
+  const text = normalizePaths(out, { browser: process.execPath, project: projectRoot })
+  await expect(text.replace(/(?<=Node |esbuild )\d+\.\d+\.\d+/g, '<version>')).toMatchFileSnapshot(
+    'snapshots/doctor.txt',
+  )
   expect(code).toBe(0)
   expect(process.listenerCount('SIGINT')).toBe(1)
 })

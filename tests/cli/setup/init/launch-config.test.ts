@@ -12,7 +12,7 @@ import {
 } from '../../../../cli/setup/init/launch-config.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { writeFiles } from '../../support/class.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const ours = launchConfigurations(projectRoot).map(({ name }) => name)
 

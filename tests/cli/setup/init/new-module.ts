@@ -1,12 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { CommandProcess } from '../../support/peerlab.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 /** Gives the tests of one file a shared workspace with a new module, `two-hops`. */
 export function useNewModule() {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab module '))
+  const folder = createTempDir()
   let commands: CommandProcess
   const peerlab = (...args: readonly string[]) => commands.run(args, { cwd: folder })
   const inFolder = (path: string): string => join(folder, path)
@@ -17,9 +17,6 @@ export function useNewModule() {
     writeFileSync(inFolder('package.json'), JSON.stringify(manifest))
     expect(await peerlab('init', '--module', 'two-hops')).toMatchObject({ code: 0, stderr: '' })
   })
-  afterAll(() => {
-    commands.end()
-    rmSync(folder, { recursive: true, force: true })
-  })
+  afterAll(() => commands.end())
   return { folder, inFolder, peerlab }
 }

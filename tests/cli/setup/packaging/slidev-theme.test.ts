@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { writeSlidevTheme } from '../../../../cli/setup/packaging/slidev-theme.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 test('every import in the packed theme resolves to one of its own files or dependencies', () => {
   const folder = createTempDir()

@@ -3,13 +3,14 @@ import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 import { findDependencyProblem } from '../../../../cli/labs/course/check-dependencies.ts'
 import { optionalPackages } from '../../../../cli/shared/optional-packages.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 import cli from '../../../../cli/package.json' with { type: 'json' }
 import runtime from '../../../../cli/runtime/package.json' with { type: 'json' }
 import { checkVersion, parseVersion, versionPatterns, writeVersion } from '../../../../cli/setup/packaging/versions.ts'
 import { readPackedManifest, writeManifest } from '../../../../cli/setup/packed-manifest.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import project from '../../../../package.json' with { type: 'json' }
-import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
 
 restoreAfterEach()
 

@@ -14,7 +14,7 @@ import { replaceBuiltin } from '../../support/replace-builtin.ts'
 import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { starterFiles } from '../../../../cli/labs/workspace/workspace-files.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 /** The copy of the labs under `labsFolder` has no test files. */
 const testFiles = new Map(

@@ -1,18 +1,17 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { referenceSources } from '../../../../cli/class/similarity/lab-similarity.ts'
 import { allGramHashes, ownHashes, overlapFraction } from '../../../../cli/class/similarity/similarity.ts'
 import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
 import { blobId } from '../../../../cli/grading/lab/starter.ts'
 import { createOrUpdateClass } from '../../../../cli/setup/student-repo/new-class.ts'
 import { captureOutput } from '../../support/class.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 /** Generates a student repository from the whole project, and tests that it gives nothing away. */
 export function testStudentRepository(labs?: string) {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-new-class-'))
-  afterAll(() => rmSync(dir, { recursive: true, force: true }))
+  const dir = createTempDir()
   const folder = join(dir, 'students')
   const { context, said } = captureOutput()
   createOrUpdateClass(context, { folder, key: join(dir, 'key'), labs })

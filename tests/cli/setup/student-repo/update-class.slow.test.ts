@@ -15,7 +15,8 @@ import { contentId } from '../../../../cli/labs/workspace/sync-files.ts'
 import { labFiles } from '../../../../cli/labs/workspace/workspace-files.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { filesOf, gossip, writeFiles } from '../../support/class.ts'
-import { createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { restoreAfterEach } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -16,7 +16,8 @@ import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
 import { Sandbox } from '../../../../cli/grading/sandbox/sandbox.ts'
 import { bundleScript, type LabScript } from '../../../../compiler/labs/bundle.ts'
 import { writeFiles } from '../../support/class.ts'
-import { fakeThreads, createTempDir, restoreAfterEach } from '../../support/fakes.ts'
+import { fakeThreads, restoreAfterEach } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const programs = await graderPrograms()
 

@@ -4,8 +4,8 @@ import { zipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { readFiles } from '../../../../cli/simulate/arena/read-files.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
-import { createTempDir } from '../../support/fakes.ts'
 import { gossip, gossipWith, writeClass, type Files } from '../../support/graded-class.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const code = gossipWith('deliver')
 const zip = (...paths: readonly string[]): Uint8Array =>

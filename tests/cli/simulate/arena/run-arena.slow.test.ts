@@ -13,10 +13,11 @@ import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
 import { protections } from '../../../../cli/grading/sandbox/protections.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { filesOf, gossip, writeFiles } from '../../support/class.ts'
-import { fakeProcesses, fakeThreads, createTempDir, cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
+import { fakeProcesses, fakeThreads, cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, runCli, workspace } from '../../support/workspace.ts'
 import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const { runArena } = await inWorkspace<typeof Arena>('simulate/arena/run-arena.ts')
 // Call these functions before mocking, because their first call spawns real processes. The HTML page needs the real

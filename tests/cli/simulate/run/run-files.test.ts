@@ -1,17 +1,13 @@
 /** Tests the --topology, --packets, and --trace options of `peerlab run`. */
 import type { Observer } from '@peerlab/engine'
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { openRunFiles } from '../../../../cli/simulate/run/run-files.ts'
 import { call } from '../../support/peerlab.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
-let folder: string
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab network '))
-})
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 function writeFixture(name: string, content: string | Uint8Array): string {
   writeFileSync(join(folder, name), content)

@@ -6,11 +6,12 @@ import { Progress } from '../../../../cli/simulate/run/progress.ts'
 import { fingerprintMismatchWarning, versionMismatchWarning } from '../../../../cli/simulate/run/replay-warnings.ts'
 import { printSummary } from '../../../../cli/simulate/run/summary.ts'
 import { printUnreachedNodes } from '../../../../cli/simulate/run/why.ts'
-import { createTempDir, restoreAfterEach, withClock } from '../../support/fakes.ts'
+import { restoreAfterEach, withClock } from '../../support/fakes.ts'
 import { terminal, type TerminalOptions } from '../../support/terminal.ts'
 import { writeFiles } from '../../support/class.ts'
 import { expectCommands } from '../../support/commands.ts'
 import { call } from '../../support/peerlab.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 

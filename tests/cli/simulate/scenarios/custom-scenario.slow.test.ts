@@ -1,19 +1,17 @@
 import { Run } from '@peerlab/engine'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it, vi } from 'vitest'
-import { tryRemoveFolder } from '../../../../cli/shared/remove-folder.ts'
+import { describe, expect, it, vi } from 'vitest'
 import { runScenario } from '../../../../cli/simulate/run/run-scenario.ts'
 import { locateError } from '../../../../cli/shared/locate-error.ts'
 import { fakeThreads, cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
 import { call, start, type CommandResult } from '../../support/peerlab.ts'
 import { terminal } from '../../support/terminal.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 /** This directory is outside the project, so imports of the engine only work if the CLI resolves them. */
-const folder = mkdtempSync(join(tmpdir(), 'peerlab-own-'))
-afterAll(() => tryRemoveFolder(folder))
+const folder = createTempDir()
 restoreAfterEach()
 
 const text = (change: (text: string) => string = (same) => same): string =>

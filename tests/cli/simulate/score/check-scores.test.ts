@@ -11,10 +11,10 @@ import * as defaults from '../../../../cli/simulate/score/js-defaults.ts'
 import { parseConfig } from '../../../../cli/simulate/score/read-config.ts'
 import { scaleTraffic } from '../../../../cli/simulate/score/scale-traffic.ts'
 import { limitSubnets } from '../../../../cli/simulate/score/similar-topics.ts'
-import { createTempDir } from '../../support/fakes.ts'
 import { call } from '../../support/peerlab.ts'
 import { writeFiles } from '../../support/class.ts'
 import { expectCommands } from '../../support/commands.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const interval = '"decayInterval": "2s"'
 const idleConfig = exampleConfig.replace('"blocks": 0.5', '"blocks": 0')

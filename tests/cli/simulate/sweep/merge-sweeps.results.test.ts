@@ -1,9 +1,8 @@
 /** Tests `peerlab sweep merge` against real runs: input validation, missing-run detection, and output. */
 import { engineVersion, findScenario, Run } from '@peerlab/engine'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { resultOf } from '../../../../cli/simulate/run/run-result.ts'
 import { SweepResults } from '../../../../cli/simulate/sweep/sweep-results.ts'
 import { toCsv } from '../../../../cli/simulate/sweep/csv.ts'
@@ -15,15 +14,10 @@ import { call } from '../../support/peerlab.ts'
 import { parse } from 'csv-parse/sync'
 import { writeFiles } from '../../support/class.ts'
 import { expectCommands } from '../../support/commands.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const gossip = findScenario('gossip')
-let folder: string
-
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'peerlab-merge-'))
-})
-
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createTempDir()
 
 /** Real runs for fanouts 1 to 3 and seeds 1 to 8, in run-index order. A fanout of 1 never reaches every node. */
 function linesWith(loss: number): string[] {

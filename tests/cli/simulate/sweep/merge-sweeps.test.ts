@@ -8,9 +8,10 @@ import { forEachLine } from '../../../../cli/simulate/sweep/lines.ts'
 import { mergeSweeps, type MergeRequest } from '../../../../cli/simulate/sweep/merge-sweeps.ts'
 import { isRecordPrefix, readRecord } from '../../../../cli/simulate/sweep/record.ts'
 import { groupBy, variedParameters } from '../../../../cli/simulate/sweep/statistics.ts'
-import { createTempDir, cliErrorOf } from '../../support/fakes.ts'
+import { cliErrorOf } from '../../support/fakes.ts'
 import { replaceBuiltin } from '../../support/replace-builtin.ts'
 import { terminal } from '../../support/terminal.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const run = (seed: number, parameters: object = {}, overrides: object = {}): object => ({
   ...{ scenario: 'hello', seed, parameters: { size: 8, latency: 50, ...parameters }, version: engineVersion },

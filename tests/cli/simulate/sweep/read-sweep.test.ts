@@ -9,7 +9,7 @@ import { isInShard, parseShard, shardOf, sizeOfShard } from '../../../../cli/sha
 import { cases, fc } from '../../../support/fast-check.ts'
 import { readdirSync } from 'node:fs'
 import { expectCommands } from '../../support/commands.ts'
-import { createTempDir } from '../../support/fakes.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const gossip = findScenario('gossip')
 const valuesOf = (text: string): readonly unknown[] => readAxes(gossip, [text])[0]!.values

@@ -10,8 +10,8 @@ import { failedLine, finishedLine } from '../../../../cli/simulate/sweep/record.
 import { ResultFile, type ExistingRuns } from '../../../../cli/simulate/sweep/result-file.ts'
 import { unsharded } from '../../../../cli/shared/batch/shard.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import { createTempDir } from '../../support/fakes.ts'
 import { mockDisk } from '../../../support/mock-disk.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 let folder: string
 let path: string

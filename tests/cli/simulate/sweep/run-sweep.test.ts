@@ -11,8 +11,9 @@ import { failedLine, finishedLine } from '../../../../cli/simulate/sweep/record.
 import { runSweep } from '../../../../cli/simulate/sweep/run-sweep.ts'
 import { FailureTally } from '../../../../cli/simulate/sweep/failure-tally.ts'
 import type { WorkerData } from '../../../../cli/simulate/sweep/worker.ts'
-import { fakeThreads, createTempDir, cliErrorOf, restoreAfterEach, withClock } from '../../support/fakes.ts'
+import { fakeThreads, cliErrorOf, restoreAfterEach, withClock } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 

@@ -6,8 +6,8 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { writeFiles } from '../../../cli/support/class.ts'
-import { createTempDir } from '../../../cli/support/fakes.ts'
 import { shellFor } from './registry.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 const it = test.runIf(process.platform === 'linux')
 

@@ -1,12 +1,13 @@
 /** A registry on loopback, and a shell whose npm can publish nowhere else. */
 import { execFile, execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { globSync, mkdtempSync, writeFileSync } from 'node:fs'
+import { globSync, writeFileSync } from 'node:fs'
 import type { Server } from 'node:http'
 import { createRequire } from 'node:module'
 import { delimiter, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { run } from '../packages.ts'
+import { createTempDir } from '../../../support/temp-dir.ts'
 
 /** Runs a Bash script, and returns its stdout. It's asynchronous, because this process has to serve npm's requests. */
 export type Shell = (script: string) => Promise<string>
@@ -61,7 +62,7 @@ function loopbackUrl(server: Pick<Server, 'address'>): string {
 
 /** Only PATH comes from this process's environment. */
 function isolatedEnvironment(registry: string, dir: string): NodeJS.ProcessEnv {
-  const home = mkdtempSync(join(dir, '.home-'))
+  const home = createTempDir(dir)
   writeFileSync(join(home, 'user.npmrc'), `${registry.replace('http:', '')}:_authToken=rehearsal\n`)
   return {
     PATH: [dirname(process.execPath), process.env['PATH']].join(delimiter),

@@ -6,8 +6,9 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import type { FileNetwork } from '../../../../../cli/simulate/run/topology/build-network.ts'
 import { withFileNetwork, readTopology } from '../../../../../cli/simulate/run/topology/read-topology.ts'
-import { createTempDir, cliErrorOf } from '../../../support/fakes.ts'
+import { cliErrorOf } from '../../../support/fakes.ts'
 import { expectMessages } from '../../../../support/transcript.ts'
+import { createTempDir } from '../../../../support/temp-dir.ts'
 
 function networkOf(content: string | Uint8Array): FileNetwork {
   const file = join(createTempDir(), 'net')
