@@ -301,7 +301,7 @@ function testsMentioning(text: string): string[] {
 
 /** Asserts that the lines are one complete method or function of an engine protocol that has tests. */
 function expectWholeMethod(file: string, lines: readonly string[]): void {
-  expect(relative(join(root, 'engine', 'protocols'), file)).toMatch(/^(?:[a-z-]+\/)?[a-z-]+\.ts$/)
+  expect(relative(join(root, 'engine', 'protocols'), file)).toMatch(/^(?:[a-z-]+[\\/])?[a-z-]+\.ts$/)
   const isInClass = /^ {2}/.test(lines[0]!)
   expect(lines[0]).toMatch(isInClass ? /^ {2}[#\w]+\(.*\{$/ : /^export function \w+/)
   const end = isInClass ? '  }' : '}'

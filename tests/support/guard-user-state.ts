@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { join, relative, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 
 const root = join(import.meta.dirname, '..', '..')
 /** The build cache depends only on Peerlab's sources, so tests share it. */
@@ -49,5 +49,7 @@ function isCalledByTest(callee: (...args: never[]) => unknown): boolean {
   Error.captureStackTrace(trace, callee)
   // A test's mock of readFileSync() only passes on its caller's request.
   const [, caller = ''] = trace.stack.split('\n').filter((frame) => !frame.includes('readFileSync'))
-  return [root, encodeURI(root)].some((dir) => caller.includes(join(dir, 'tests')))
+  // Node's frames have URLs, and Vite's have paths, with either separator on Windows.
+  const tests = join(root, 'tests')
+  return [pathToFileURL(tests).href, tests, tests.replaceAll('\\', '/')].some((dir) => caller.includes(dir))
 }

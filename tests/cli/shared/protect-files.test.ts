@@ -45,11 +45,16 @@ test.each([
   expect(filesOf(dir)).toEqual(files)
 })
 
-test('recognizes a protected file when it is accessed through a filesystem link', () => {
+// Windows needs Developer Mode or an administrator to create a symbolic link to a file.
+test.skipIf(process.platform === 'win32')('recognizes a protected file behind a symbolic link', () => {
   enterProject()
   symlinkSync('mine.ts', 'soft')
-  linkSync('net.csv', 'hard')
   expect(() => protectUserFiles('--out', 'soft')).toThrow('a source file')
+})
+
+test('recognizes a protected file behind a hard link', () => {
+  enterProject()
+  linkSync('net.csv', 'hard')
   expect(() => protectUserFiles('--out', 'hard', ['net.csv'])).toThrow('already uses')
 })
 

@@ -80,10 +80,15 @@ it('the student package built from an installed Peerlab excludes solutions, unas
     writeFileSync(join(to, 'package.json'), '{ "bin": { "a": "b.js" }, "scripts": {}, "dependencies": {} }')
   }
   const npm = (_command: string, args: readonly string[], { cwd }: { readonly cwd: string }): string => {
-    writeFileSync(join(args.at(-1)!.replaceAll('"', ''), 'peerlab-1.tgz'), readFileSync(join(cwd, 'package.json')))
+    writeFileSync(join(args.at(-1)!, 'peerlab-1.tgz'), readFileSync(join(cwd, 'package.json')))
     return 'peerlab-1.tgz\n'
   }
-  const undo = [replaceBuiltin(fs, 'cpSync', copy), replaceBuiltin(childProcess, 'execFileSync', npm)]
+  const npmOnWindows = (line: string, options) => npm('npm', line.slice('npm "'.length, -1).split('" "'), options)
+  const undo = [
+    replaceBuiltin(fs, 'cpSync', copy),
+    replaceBuiltin(childProcess, 'execFileSync', npm),
+    replaceBuiltin(childProcess, 'execSync', npmOnWindows),
+  ]
   let tarball: Uint8Array
   try {
     tarball = packForStudents([gossip, { ...gossip, id: 'own' }], join(projectRoot, 'key'))
