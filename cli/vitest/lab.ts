@@ -2,7 +2,6 @@ import inspector from 'node:inspector'
 import { basename, dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { SearchRun } from '@peerlab/engine/judging'
-import { afterAll, inject, TestRunner, vi } from 'vitest'
 import { Grader } from '../grading/grader.ts'
 import { readManifestsFor, type Manifest } from '../grading/lab/manifest.ts'
 import { withFuzzer } from '../grading/lab/with-fuzzer.ts'
@@ -12,7 +11,10 @@ import { replayForDebugger } from './debugger-replay.ts'
 import type { Lab } from './index.js'
 import { labTasks } from './lab-tasks.ts'
 import { CheckFailure, runTask, type LabWork, type TaskOutcome } from './run-task.ts'
+import { importVitest } from './running-vitest.ts'
 import { failureMessage, failureScreen, successMessage, taskMessage } from './task-text.ts'
+
+const { afterAll, inject, TestRunner, vi } = await importVitest('index')
 
 const missingPluginWarning =
   "Vitest is running without Peerlab's plugin, so an infinite loop in your own tests would hang it.\n" +

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs'
 import inspector from 'node:inspector'
 import { basename, join, posix, relative, resolve } from 'node:path'
-import { configDefaults, defaultExclude, type Plugin, type ViteUserConfig } from 'vitest/config'
-import { parseCLI, type Vitest } from 'vitest/node'
+import type { Plugin, ViteUserConfig } from 'vitest/config'
+import type { Vitest } from 'vitest/node'
 import { engineEntries } from '../../compiler/engine-entries.ts'
 import { isTestFile } from '../../compiler/labs/source-rules.ts'
 import { defaultLoopLimitMs, guardLoopsWithMap } from '../../compiler/scenarios/guard-loops.ts'
@@ -13,6 +13,10 @@ import { projectRoot } from '../shared/project.ts'
 import { declareTasks } from './declare-tasks.ts'
 import { labsMatchedByAccident, namesIn } from './lab-filters.ts'
 import { LabReporter } from './reporter.ts'
+import { importVitest } from './running-vitest.ts'
+
+const { configDefaults, defaultExclude } = await importVitest('config')
+const { parseCLI } = await importVitest('node')
 
 /** A handler normally takes well under a millisecond. A loop in a test may rightly run many simulations. */
 const protocolLoopLimitMs = 2000

@@ -5,8 +5,22 @@ import { isSupported, minimumVersion } from '../bin/node-version.js'
 
 export async function peerlab() {
   if (!isSupported()) runWorkersOnBundledNode()
-  const { labsPlugin } = await tsImport('./labs-plugin.ts', { parentURL: import.meta.url, tsconfig: false })
+  const options = { parentURL: import.meta.url, tsconfig: false }
+  const { versionProblem } = await tsImport('./running-vitest.ts', options)
+  if (versionProblem !== undefined) return unsupportedVersionPlugin(versionProblem)
+  const { labsPlugin } = await tsImport('./labs-plugin.ts', options)
   return labsPlugin()
+}
+
+/** Fails only the test files that import Peerlab, because the workspace may have others. */
+function unsupportedVersionPlugin(message) {
+  return {
+    name: 'peerlab',
+    enforce: 'pre',
+    resolveId(specifier) {
+      if (/^@?peerlab\//.test(specifier)) throw new Error(message)
+    },
+  }
 }
 
 /** An editor starts Vitest with the system's Node, which may be too old for the grader. */

@@ -1,5 +1,8 @@
 import type { RunnerTask, RunnerTestFile } from 'vitest'
-import { DefaultReporter, type TestSpecification } from 'vitest/node'
+import type { TestSpecification } from 'vitest/node'
+import { importVitest } from './running-vitest.ts'
+
+const { DefaultReporter } = await importVitest('node')
 
 /** Redirected output gets the size of a typical terminal. */
 const defaultSize = { columns: 80, rows: 40 }

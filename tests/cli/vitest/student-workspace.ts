@@ -1,6 +1,6 @@
 /** A workspace as `peerlab init` writes it, in which tests run the real Vitest. */
 import type { ChildProcess } from 'node:child_process'
-import { mkdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { cpSync, mkdirSync, readFileSync, symlinkSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import type { JsonTestResults } from 'vitest/node'
@@ -32,13 +32,23 @@ export class Hello {
 
 export class StudentWorkspace {
   readonly dir = createTempDir()
+  readonly #vitestDir = join(this.dir, 'node_modules', 'vitest')
   readonly #options = { cwd: this.dir, env: { PEERLAB_WORKSPACE: this.dir, NO_COLOR: '1', GITHUB_ACTIONS: undefined } }
 
   constructor(...labs: readonly string[]) {
     for (const lab of labs) updateWorkspace(this.dir, findManifest(lab))
     mkdirSync(join(this.dir, 'node_modules'))
     symlinkSync(projectRoot, join(this.dir, 'node_modules', 'peerlab'), 'junction')
-    symlinkSync(vitestDir, join(this.dir, 'node_modules', 'vitest'), 'junction')
+    symlinkSync(vitestDir, this.#vitestDir, 'junction')
+  }
+
+  /** Gives the workspace a second copy of Vitest, which claims to be this version. */
+  installVitest(version: string): void {
+    unlinkSync(this.#vitestDir)
+    cpSync(vitestDir, this.#vitestDir, { recursive: true })
+    symlinkSync(join(projectRoot, 'node_modules'), join(this.#vitestDir, 'dist', 'node_modules'), 'junction')
+    const manifest = JSON.parse(readFileSync(join(vitestDir, 'package.json'), 'utf8'))
+    writeFiles(this.#vitestDir, { 'package.json': JSON.stringify({ ...manifest, version }) })
   }
 
   write(files: { readonly [path: string]: string }): void {
@@ -50,7 +60,7 @@ export class StudentWorkspace {
   }
 
   startVitest(...args: readonly string[]): ChildProcess {
-    const child = start([...args, '--maxWorkers=1'], { ...this.#options, script: join(vitestDir, 'vitest.mjs') })
+    const child = start([...args, '--maxWorkers=1'], { ...this.#options, script: join(this.#vitestDir, 'vitest.mjs') })
     onTestFinished(() => void child.kill())
     return child
   }
