@@ -74,6 +74,7 @@ const movesFromSlides: readonly Move[] = [
   ],
   ['theme/notes', 'slides/theme/deck', 'fit-notes.ts load-notes.ts outline.ts'],
   ['theme/notes', 'slides/theme/plugins', 'notes-plugin.ts'],
+  ['theme/plugins', 'course/decks', 'slidev-patches.ts'],
   ['theme/player', 'ui/demo', 'divergence.ts'],
   ['theme/player', 'ui/demo/presented', 'demo-steps.ts'],
   ['read/chapter', 'ui/demo', 'format-time.ts'],

@@ -6,7 +6,7 @@ import { warnAboutShownSolutions } from '../../class/handout/shown-solutions.ts'
 import type { Context } from '../../shared/context.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
 import { projectRoot, workspaceRoot } from '../../shared/project.ts'
-import { hasBuildTools, requireBuildTools } from '../course-tree/build-tools.ts'
+import { assertSupportedSlidev, hasBuildTools, requireBuildTools } from '../course-tree/build-tools.ts'
 import { assembleCourse } from '../course-tree/course-tree.ts'
 import { builtDecks, builtDemos, builtPractice, builtBook, showsBuildStatus } from '../start/build-decks.ts'
 import { addDecks } from './add-decks.ts'
@@ -42,6 +42,8 @@ export async function publishSite(context: Context, options: SiteOptions): Promi
   const answers = options.answers ?? !existsSync(join(siteDir, noAnswersFile))
   const urls = checkPublicUrls(options)
   const courseDir = findCourseDir()
+  // The slides' build checks this too, but only after the book's has taken a minute.
+  if (courseDir !== projectRoot) assertSupportedSlidev()
   const steps = [
     ...appSteps(context),
     { title: 'Adding the entry pages', run: (dir: string) => addPages(context, dir, { withNotes, answers }) },

@@ -1,7 +1,9 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import { assertPatchesApply } from '../../../course/decks/slidev-patches.ts'
 import { directoriesFor } from '../../../shared/directories.ts'
+import { addCommand } from '../../shared/add-command.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { deckDependencies } from '../../shared/module-package.ts'
 import { isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
@@ -47,9 +49,21 @@ export function requireBuildTools(subject: string): void {
     throw new ExecutionError(`${subject} requires Slidev, which isn't installed in ${workspaceRoot}.`, installHint())
 }
 
+/** Throws an error with the install command if our theme can't patch this Slidev. Only decks with that theme need to. */
+export function assertSupportedSlidev(clientDir = findPackage('@slidev/client')): void {
+  if (clientDir === undefined) return
+  try {
+    assertPatchesApply(clientDir)
+  } catch (error) {
+    const { version } = JSON.parse(readFileSync(join(clientDir, 'package.json'), 'utf8')) as { version: string }
+    const dir = isInstalled ? workspaceRoot : join(projectRoot, 'slides')
+    const fix = `In ${dir}, run: ${addCommand(dir, deckDependencies)}`
+    throw new ExecutionError(`Peerlab's theme doesn't support Slidev ${version}.`, fix, error)
+  }
+}
+
 export function installHint(): string {
   const path = join(workspaceRoot, 'package.json')
   const isListed = existsSync(path) && readFileSync(path, 'utf8').includes('"@slidev/cli"')
-  const packages = Object.entries(deckDependencies).map(([name, version]) => `${name}@${version}`)
-  return `In that directory, run: npm install${isListed ? '' : ` --save-dev --save-exact ${packages.join(' ')}`}`
+  return `In that directory, run: ${isListed ? 'npm install' : addCommand(workspaceRoot, deckDependencies)}`
 }

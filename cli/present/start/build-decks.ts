@@ -10,7 +10,7 @@ import { assertBuildablePath } from '../../shared/check-folder.ts'
 import { addedModules, courseContents, hasAddedContents, isAdded } from '../../shared/course-contents.ts'
 import { missingPackageError } from '../../shared/failure.ts'
 import { isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
-import { findPackage, hasBuildTools } from '../course-tree/build-tools.ts'
+import { assertSupportedSlidev, findPackage, hasBuildTools } from '../course-tree/build-tools.ts'
 import { courseFiles, type CourseFiles } from '../course-tree/course-files.ts'
 import { assembleCourse, digestOfFiles } from '../course-tree/course-tree.ts'
 import { readCourse } from '../plan/read-course.ts'
@@ -139,6 +139,7 @@ async function build(
   // An installed package doesn't have all of the manual's sources.
   if (isInstalled && addsTo !== undefined)
     return await cp(join(buildDirOf(read), addsTo.subdirectory), outDir, { recursive: true })
+  if (packageName === '@slidev/cli') assertSupportedSlidev()
   if (!ignoresModules) await checkModules(files)
   const root = files === undefined || ignoresModules ? projectRoot : assembleCourse(files)
   assertBuildablePath(root)

@@ -8,7 +8,7 @@ import { bundleForChild, parentBundlesVariable } from '../../../stage/labs/bundl
 import type { BundleFile } from '../../../compiler/labs/lab-code.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { workspaceRoot } from '../../shared/project.ts'
-import { findPackage, requireBuildTools } from '../course-tree/build-tools.ts'
+import { assertSupportedSlidev, findPackage, requireBuildTools } from '../course-tree/build-tools.ts'
 import { fetchLocalPage } from './fetch-local-page.ts'
 import { explainFailure } from './explain-failure.ts'
 
@@ -124,6 +124,7 @@ export class SlideServer {
 
 function slidevPath(): string {
   requireBuildTools('Editing a deck')
+  assertSupportedSlidev()
   return join(findPackage('@slidev/cli')!, 'bin', 'slidev.mjs')
 }
 

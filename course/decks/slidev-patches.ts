@@ -2,6 +2,7 @@
  * The changes to Slidev 53's client for which it has no extension point. Check each one when you upgrade Slidev. They
  * must still apply to 53.0.0, which authors' workspaces pin.
  */
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -16,7 +17,7 @@ interface Patch {
 const mountRadius = 4
 
 const specifierOf = (file: string): string =>
-  JSON.stringify(join(fileURLToPath(import.meta.url), '../../deck', file).replaceAll('\\', '/'))
+  JSON.stringify(join(fileURLToPath(import.meta.url), '../../../slides/theme/deck', file).replaceAll('\\', '/'))
 
 const importIsServed = `import { isServed } from ${specifierOf('../../../ui/room/served.ts')}`
 const importLinkWithSelection = `import { linkWithSelection } from ${specifierOf('choose-slides.ts')}`
@@ -209,6 +210,14 @@ export const slidevPatchesPlugin = {
     const matching = patches.filter(({ files }) => files.includes(file))
     return matching.length === 0 ? undefined : matching.reduce((text, patch) => applyPatch(text, patch, id), code)
   },
+}
+
+/** Throws the error that a build would, given the directory of `@slidev/client`. */
+export function assertPatchesApply(clientDir: string): void {
+  for (const file of new Set(patches.flatMap(({ files }) => files))) {
+    const path = join(clientDir, file)
+    if (existsSync(path)) slidevPatchesPlugin.transform(readFileSync(path, 'utf8'), `/@slidev/client/${file}`)
+  }
 }
 
 function applyPatch(code: string, { reason, replacements }: Patch, id: string): string {

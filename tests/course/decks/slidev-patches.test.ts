@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { patches, slidevPatchesPlugin } from '../../../../slides/theme/plugins/slidev-patches.ts'
+import { patches, slidevPatchesPlugin } from '../../../course/decks/slidev-patches.ts'
 
 const { transform } = slidevPatchesPlugin
 
