@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { Lock } from '../shared/batch/lock.ts'
 import { StopSignals } from '../shared/batch/stop-signals.ts'
+import type { Context } from '../shared/context.ts'
 import { ExecutionError, UsageError } from '../shared/failure.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import { defaultClassFile, toResultsDirectory } from './class-file/find-class-file.ts'
@@ -19,7 +20,6 @@ export interface LockedClass<Stored = StoredTerm> {
   readonly stored: Stored
   /** Aborts on a signal, or if another process takes over the lock. */
   readonly stop: StopSignals
-  readonly takeoverNotice: string | undefined
   readonly close: () => void
 }
 
@@ -28,8 +28,8 @@ export interface LockedClass<Stored = StoredTerm> {
  *
  * @param alternative what to do instead of waiting for another command's lock
  */
-export function lockGradedClass(out: string | undefined, alternative: string): LockedClass {
-  const { stored, ...locked } = lock(findResultsDirectory(out), { alternative })
+export function lockGradedClass(context: Context, out: string | undefined, alternative: string): LockedClass {
+  const { stored, ...locked } = lock(context, findResultsDirectory(out), { alternative })
   if (stored !== undefined) return { ...locked, stored }
   locked.close()
   throw new UsageError(`${locked.folder} hasn't been graded yet.`, 'Run "npx peerlab class grade <class file>" first.')
@@ -40,15 +40,21 @@ export function lockGradedClass(out: string | undefined, alternative: string): L
  *
  * @param activity what the command has been doing since, as in `during the merge`
  */
-export function lockResults(folder: string, earlier: StoredTerm | undefined, activity: string): LockedClass<unknown> {
+export function lockResults(
+  context: Context,
+  folder: string,
+  earlier: StoredTerm | undefined,
+  activity: string,
+): LockedClass<unknown> {
   mkdirSync(folder, { recursive: true })
-  const locked = lock(folder, { create: true })
+  const locked = lock(context, folder, { create: true })
   if (isDeepStrictEqual(locked.stored, earlier)) return locked
   locked.close()
   throw new ExecutionError(`Another command changed ${folder} ${activity}.`, 'Run this command again.')
 }
 
 function lock(
+  { err }: Context,
   folder: string,
   { create = false, ...options }: { readonly create?: boolean; readonly alternative?: string },
 ): LockedClass<StoredTerm | undefined> {
@@ -65,8 +71,11 @@ function lock(
   }
   try {
     held = Lock.acquire(path, { ...options, operation: 'grading', onLost: () => stop.abort('lock') })
-    state = ClassState.open(path, { create })
-    return { folder, state, stored: state.read(), stop, takeoverNotice: held.takeoverNotice, close }
+    if (held.takeoverNotice !== undefined) err.line(held.takeoverNotice)
+    const onBackup = (copy: string): void =>
+      err.line(`Upgrading the class's database. A copy of the old one is in ${copy}`)
+    state = ClassState.open(path, { create, onBackup })
+    return { folder, state, stored: state.read(), stop, close }
   } catch (error) {
     close()
     throw error
@@ -74,8 +83,8 @@ function lock(
 }
 
 /** Runs a quick edit of a graded class while holding its lock. */
-export function editClass(out: string | undefined, edit: (locked: LockedClass) => void): void {
-  const locked = lockGradedClass(out, 'stop it first')
+export function editClass(context: Context, out: string | undefined, edit: (locked: LockedClass) => void): void {
+  const locked = lockGradedClass(context, out, 'stop it first')
   try {
     edit(locked)
   } finally {

@@ -50,12 +50,13 @@ export async function gradeClass(
   if (plan.dryRun) return printOpenQuestions(context.out, combineGrades(term, plan.provisional), questionOptions)
   printPlan(context, plan, names.size)
   const activity = 'while this one was reading the submissions'
-  const { state, stop, takeoverNotice, close } = lockResults(plan.out, plan.earlier, activity)
+  const { state, stop, close } = lockResults(context, plan.out, plan.earlier, activity)
   try {
-    if (takeoverNotice !== undefined) context.err.line(takeoverNotice)
-    const otherShardsWork = new Set(plan.labSubmissions.filter((work) => !names.has(uploadName(work))))
-    const labSubmissions = plan.labSubmissions.filter((work) => !otherShardsWork.has(work))
-    state.store({ ...term, labSubmissions: term.labSubmissions.filter((work) => !otherShardsWork.has(work)) })
+    const otherShards = new Set(settings.submissions.filter((name) => !names.has(name)))
+    const isOwn = (work: LabSubmission): boolean =>
+      !otherShards.has(uploadName(work)) || !settings.labs.includes(work.lab)
+    const labSubmissions = plan.labSubmissions.filter(isOwn)
+    state.store({ ...term, uploads: term.uploads.filter(isOwn), labSubmissions: term.labSubmissions.filter(isOwn) })
     const graded = await gradePending(context, plan, state, { labSubmissions, createGrader, stop })
     const isWholeClass = stop.reason === undefined && plan.shard.count === 1
     const examNotes = isWholeClass ? await holdExams(context, plan, state, stop.signal) : []

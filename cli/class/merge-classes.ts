@@ -65,7 +65,7 @@ export function mergeClasses(context: Context, request: MergeRequest): void {
   const own = earlier === undefined ? [] : [{ folder: out, stored: base.term }]
   const merged = mergeManualGrades(base.term, [...own, ...shards])
   const sheets = findNewSheets(target, folders)
-  const { state, close } = lockResults(target, earlier, 'during the merge')
+  const { state, close } = lockResults(context, target, earlier, 'during the merge')
   try {
     addSheets(target, sheets)
     state.store(merged, latestResults(base.graded, state))

@@ -115,7 +115,8 @@ function gradeQuestions({ all, unmatched }: ClassGrades, folder: string): string
   if (unmatched.length === 0 && pending.length === 0) return []
   // Skip students who are only waiting on an unmatched submission, because that submission gets its own line.
   const unresolved = pending.filter(
-    ({ submission, student }) => submission !== null || student.submission !== '' || student.status !== undefined,
+    ({ submission, student, unclearLabs }) =>
+      submission !== null || unclearLabs !== undefined || student.submission !== '' || student.status !== undefined,
   )
   const items = [
     ...unmatched.map((each) => [describeUnmatched(each)]),

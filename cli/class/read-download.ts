@@ -13,6 +13,7 @@ import type { TimeProblem } from './roster/roster-times.ts'
 import { findSubmissions, matchPeople, type Submission } from './submissions/find-submissions.ts'
 import { hashUpload, toOwner, uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { findOtherWork, type OtherWork } from './submissions/other-work.ts'
+import { canvasFileId } from './submissions/platform-names.ts'
 import { readLabSubmissions } from './submissions/read-lab-submissions.ts'
 import { platformTimeProblems, withPlatformTime, withTimes } from './submissions/submission-times.ts'
 import type { AssignmentRules, StoredTerm } from './term/assignment.ts'
@@ -55,12 +56,14 @@ export async function readDownload(path: string, options: DownloadOptions): Prom
   const fromStudents = found.submissions.filter((submission) => !isStaff(submission))
   const { allWork, otherWork } = await readWork(fromStudents, byName?.files, options)
   const workByName = Map.groupBy(allWork, uploadName)
-  const matched = fromStudents.flatMap(({ name, returnTo }) => {
+  const matched = fromStudents.flatMap(({ name, returnTo, submittedAt, paths = [] }) => {
     const own = workByName.get(name) ?? []
     const origin = {
       download: path,
       returnTo,
       upload: hashUpload(own),
+      platformId: submittedAt ?? canvasFileId(paths),
+      copiedAt: Math.max(0, ...own.flatMap(({ writtenAt }) => writtenAt ?? []).map(Date.parse)),
       owners: roster?.students.filter(({ id }) => byName?.owners.get(name)?.includes(id)).map(toOwner) ?? [],
       candidates: byName?.unsure.get(name) ?? [],
       ...(byName?.files.get(name)?.[0] !== undefined && { isChosen: true as const }),

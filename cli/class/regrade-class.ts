@@ -48,7 +48,7 @@ export async function regradeClass(
   request: RegradeRequest,
   createGrader: (key: Key | undefined) => SubmissionGrader = (graderKey) => new SandboxedGrader(graderKey),
 ): Promise<void> {
-  const { folder: out, state, stored, stop, close } = lockGradedClass(request.folder, 'regrade a copy')
+  const { folder: out, state, stored, stop, close } = lockGradedClass(context, request.folder, 'regrade a copy')
   try {
     const { settings } = stored
     const { manifest, task } = findTask(request, settings)

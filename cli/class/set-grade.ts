@@ -25,8 +25,9 @@ export interface SetGradeRequest {
 const reasonHint = 'Add --why to your command, as in --why "demonstrated in person".'
 
 /** Implements `peerlab class set`. A manual grade survives later grading, regrading, and merging. */
-export function setManualGrade({ out: output }: Context, request: SetGradeRequest, now = Date.now()): void {
-  editClass(request.out, ({ folder, state, stored }) => {
+export function setManualGrade(context: Context, request: SetGradeRequest, now = Date.now()): void {
+  const output = context.out
+  editClass(context, request.out, ({ folder, state, stored }) => {
     const { settings, history } = stored
     const target = findTarget(request.lab, stored)
     const { lab } = target

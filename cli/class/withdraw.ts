@@ -23,8 +23,9 @@ export interface WithdrawRequest {
 }
 
 /** Implements `peerlab class withdraw`, the only command that deletes stored work. It deletes every version. */
-export function withdraw({ out }: Context, request: WithdrawRequest): void {
-  editClass(request.out, ({ folder, state, stored }) => {
+export function withdraw(context: Context, request: WithdrawRequest): void {
+  const { out } = context
+  editClass(context, request.out, ({ folder, state, stored }) => {
     const named = labAssignments(stored).find(({ name }) => name === request.lab)
     const lab = request.lab === undefined ? undefined : (named?.name ?? requireLab(request.lab).id)
     const isSelected = (work: LabSubmission): boolean =>
@@ -67,13 +68,16 @@ function isWork({ missing }: LabSubmission): boolean {
 
 /** Also removes a submission from an assignment if it has no work left there. */
 function withoutWork(stored: StoredTerm, withdrawn: readonly LabSubmission[]): StoredTerm {
-  const rest = stored.labSubmissions.filter((work) => !withdrawn.includes(work))
-  const labSubmissions = rest.filter((work) => {
-    const { labs = [work.lab] } = labAssignments(stored).find((each) => each.labs.includes(work.lab)) ?? {}
-    const isSibling = (other: LabSubmission): boolean =>
-      uploadName(other) === uploadName(work) && labs.includes(other.lab)
-    return !withdrawn.some(isSibling) || rest.filter(isSibling).some(isWork)
-  })
+  const remove = (all: readonly LabSubmission[]): LabSubmission[] => {
+    const rest = all.filter((work) => !withdrawn.includes(work))
+    return rest.filter((work) => {
+      const { labs = [work.lab] } = labAssignments(stored).find((each) => each.labs.includes(work.lab)) ?? {}
+      const isSibling = (other: LabSubmission): boolean =>
+        uploadName(other) === uploadName(work) && labs.includes(other.lab)
+      return !withdrawn.some(isSibling) || rest.filter(isSibling).some(isWork)
+    })
+  }
+  const labSubmissions = remove(stored.labSubmissions)
   const assignments = stored.assignments.map((each) =>
     each.kind === 'labs'
       ? { ...each, settings: { ...each.settings, ...indexSubmissions(labSubmissions, each.settings) } }
@@ -82,6 +86,7 @@ function withoutWork(stored: StoredTerm, withdrawn: readonly LabSubmission[]): S
   return {
     ...stored,
     assignments,
+    uploads: remove(stored.uploads),
     labSubmissions,
     settings: { ...stored.settings, ...listSubmissions({ assignments }) },
   }
@@ -90,7 +95,8 @@ function withoutWork(stored: StoredTerm, withdrawn: readonly LabSubmission[]): S
 /** Returns the work of the submission with this name, or else of the student and their groups. */
 function findWork(name: string, term: StoredTerm): LabSubmission[] {
   const students = listStudents(term.settings)
-  const named = term.labSubmissions.filter((work) => uploadName(work) === name)
+  const all = [...term.labSubmissions, ...term.uploads]
+  const named = all.filter((work) => uploadName(work) === name)
   if (named.length > 0 && !students.some(({ id }) => id === name)) return named
   const student = findStudent(name, [...students, ...term.history.formerStudents.map((former) => former.student)])
   const identities = [student, ...(student.earlierRows ?? [])].map(identityKey)
@@ -98,7 +104,7 @@ function findWork(name: string, term: StoredTerm): LabSubmission[] {
     labs,
     uploads: findOwnership(settings, settings.submissions, listStudents(settings)).owned.get(student.id) ?? [],
   }))
-  return term.labSubmissions.filter(
+  return all.filter(
     (work) =>
       work.owners?.some((owner) => identities.includes(identityKey(owner))) ||
       shared.some(({ labs, uploads }) => labs.includes(work.lab) && uploads.includes(uploadName(work))),

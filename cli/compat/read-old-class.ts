@@ -27,12 +27,7 @@ import {
 import { gradeLabs } from '../class/term/lab-grades.ts'
 import { letterFor, noRules } from '../class/term/term-rules.ts'
 import type { LabReport } from '../grading/report.ts'
-
-export interface OldClass {
-  /** Undefined if the database is still empty. */
-  readonly term: StoredTerm | undefined
-  readonly results: ReadonlyMap<string, LabReport>
-}
+import { withUploads, type OldClass } from './upgrade-class.ts'
 
 export const oldTables = [
   'terms',
@@ -43,6 +38,8 @@ export const oldTables = [
   'assignments',
   'history',
   'oral_exams',
+  'records',
+  'work',
 ]
 
 const newNames = new Map([
@@ -88,10 +85,12 @@ export function readOldClass(database: DatabaseSync): OldClass {
     const { download, returnTo, owners = [] } = origin ?? {}
     const upload = hash === undefined ? {} : describeUpload(uploads.get(hash)!, assignment?.settings.labs ?? [])
     const digest = digests.get(workKey(each))
-    // We don't know which of it the last run's downloads still had.
-    return { ...each, download, returnTo, owners: owners.map(toOwner), upload, digest, isArchived: true }
+    // The origins start with the last run's last download. We don't know which others it listed.
+    const isListed = each.supersededBy === undefined && download === (assignment?.origins ?? origins)[0]?.download
+    const place = { download, returnTo, ...(!isListed && { isArchived: true as const }) }
+    return { ...each, ...place, owners: owners.map(toOwner), upload, digest }
   })
-  const term = withScales({
+  const unscaled = withUploads({
     settings: migrateSettings(oldSettings),
     assignments:
       oldAssignments?.map(({ origins: _origins, ...each }) => each) ?? reconstructAssignments(oldSettings, work),
@@ -99,6 +98,7 @@ export function readOldClass(database: DatabaseSync): OldClass {
     manualGrades: withCurrentIds(readJson<ManualGrade>(database, 'set_marks'), oldSettings),
     history: withLetters({ ...history, written }, oldSettings),
   })
+  const term = withScales(unscaled)
   if (oldHistory !== undefined || written.length === 0) return { term, results }
   // Early releases kept no history, but we can recompute the gradebooks that they last wrote.
   const students = gradeLabs(term, { result: (digest = '') => results.get(digest) }).all.map(

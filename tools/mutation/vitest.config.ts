@@ -11,7 +11,7 @@ export default defineConfig({
       'tests/cli/class/{grades,merge,term}/*.test.ts',
       'tests/cli/class/exam/{grade-exam,release-exams}.test.ts',
       'tests/cli/class/outputs/platform-export.test.ts',
-      'tests/cli/class/history/{identify-students,follow-assignments,recall-work,stored-owners}.test.ts',
+      'tests/cli/class/history/{identify-students,follow-assignments,update-uploads,stored-owners}.test.ts',
       'tests/cli/grading/submission/choose-work*.test.ts',
       'tests/cli/labs/{progress,workspace/disk-workspace}.test.ts',
       'tests/cli/simulate/score/*.test.ts',

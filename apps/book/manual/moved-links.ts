@@ -253,6 +253,8 @@ export const movedLinks: Readonly<Record<string, MovedAnchors>> = {
     'files-and-disks': 'troubleshooting/#installing-and-starting',
   },
   'upgrading/': {
+    'instructors-update-your-assistants-too': 'upgrading/#from-release-9',
+    'instructors-keep-every-download': 'upgrading/#instructors-keep-your-downloads-listed',
     'stricter-checks': 'files/course-labs-revisions-md/#stricter-checks',
     'steps-after-an-update': 'files/cli-compat-readme-md/#from-release-6',
     students: 'files/cli-compat-readme-md/#from-release-6',

@@ -34,7 +34,7 @@ export class ClassRosters {
     this.remembered = [...(earlier?.settings.roster ?? []), ...former]
     const roster = this.#read(file.roster, { columns: file.columns })
     const identified = identifyStudents(earlier, roster.students, file.assignments.some(listsStudents))
-    const students = identified.map(({ handedIn: _handedIn, status: _status, extension, ...student }) =>
+    const students = identified.map(({ handedIn: _at, timeCell: _cell, status: _status, extension, ...student }) =>
       extension !== undefined && 'by' in extension ? { ...student, extension } : student,
     )
     this.#hasDates = roster.students.some(

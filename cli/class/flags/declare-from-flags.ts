@@ -121,7 +121,8 @@ function confirmSavedDeadline(
   { due }: GradingRequest,
 ): void {
   const isLate = labSubmissions.some(
-    ({ lab, firstSubmitted }) => newLabs.includes(lab) && (firstSubmitted?.at ?? 0) > (settings.due ?? Infinity),
+    ({ lab, missing, firstSubmitted }) =>
+      !missing && newLabs.includes(lab) && (firstSubmitted?.at ?? 0) > (settings.due ?? Infinity),
   )
   if (!isLate || settings.late === null) return
   throw inputRequiredError(

@@ -18,6 +18,7 @@ export function followRenamedUploads(earlier: StoredTerm, download: Download): S
   return {
     ...earlier,
     settings: { ...settings, submissions: settings.submissions.map(rename) },
+    uploads: earlier.uploads.map(renameWork),
     labSubmissions: labSubmissions.map(renameWork),
     manualGrades: manualGrades.map((grade) => ({ ...grade, student: rename(grade.student) })),
     history: { ...history, students: history.students.map(([id, each]) => [rename(id), each]) },

@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs'
 import { labCodeHasher } from '../grades/lab-code.ts'
 import { ownerFinder, studentFinder } from '../history/follow-students.ts'
-import { isSameUpload } from '../history/recall-work.ts'
 import type { ReadDownload } from '../read-download.ts'
 import { classWideSheet, withAssignmentRow } from '../roster/assignment-roster.ts'
 import type { Student } from '../roster/student.ts'
-import { codeKey, contentHash, isGradable, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { contentHash, isGradable, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { haveSameTime, mayBeSameUpload } from '../submissions/upload.ts'
 import { labAssignments, nameAfterLabs, type LabAssignment, type StoredTerm } from '../term/assignment.ts'
 import type { DeclaredLabs } from '../term/declaration.ts'
 
@@ -107,7 +107,7 @@ function resubmissions(
   const findStudent = studentFinder(settings.roster ?? [])
   const findOwners = ownerFinder(settings.roster ?? [])
   const rows = new Map(listRows(assignment).map((row) => [findStudent(row), row]))
-  const stored = storedWork.filter(({ lab }) => assignment.labs.includes(lab))
+  const stored = storedWork.filter(({ lab, state }) => assignment.labs.includes(lab) && state !== 'untimed')
   const isResubmission = (work: LabSubmission): boolean => {
     const owners = findOwners(work)
     const isUnmatched = settings.roster !== null && owners.length === 0
@@ -140,11 +140,8 @@ function hasSameCode(stored: LabSubmission, { challenge, ...work }: LabSubmissio
 
 /** If an old download is graded again with a newer roster, that roster's time belongs to one of the later uploads. */
 function withRecordedTime(work: LabSubmission, stored: readonly LabSubmission[]): LabSubmission {
-  const { submission, download, firstSubmitted: time } = work
-  if (time?.from !== 'roster') return work
-  const own = stored.filter((each) => uploadName(each) === submission)
-  const isThisUpload = (each: LabSubmission): boolean => each.download === download && isSameUpload(each, work)
-  const recorded = own.find((each) => isThisUpload(each) && codeKey(each) === codeKey(work))?.firstSubmitted
-  const isTaken = own.some((each) => !isThisUpload(each) && each.firstSubmitted?.at === time.at)
-  return isTaken && recorded !== undefined ? { ...work, firstSubmitted: recorded } : work
+  const own = stored.filter((each) => uploadName(each) === work.submission)
+  const record = own.find((each) => each.download === work.download && mayBeSameUpload(each, work))
+  const isTaken = own.some((each) => each.download !== work.download && haveSameTime(each, work))
+  return isTaken && record !== undefined ? { ...work, firstSubmitted: record.firstSubmitted } : work
 }

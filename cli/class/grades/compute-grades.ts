@@ -1,8 +1,8 @@
 import { isOurEntry, type ExportRecord } from '../history/platform-grades.ts'
 import { platformEntries } from '../roster/lab-columns.ts'
 import { studentWithId, type Student } from '../roster/student.ts'
-import type { LabSubmission } from '../submissions/lab-submission.ts'
-import { bestWork, countedWork, type VersionScore } from './counted-work.ts'
+import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { bestWork, couldWin, countedWork, type VersionScore } from './counted-work.ts'
 import { gradeStudent, type AssignmentInputs } from './grade-student.ts'
 import { measureLateness, type LabLateness, type LateDayUse } from './lateness.ts'
 import { findOwnership, type UnmatchedSubmission } from './ownership.ts'
@@ -83,41 +83,48 @@ function createGrader(inputs: GradeInputs): Grader {
   const { settings, submitters = [], report } = inputs
   const current = inputs.labSubmissions.filter(({ supersededBy }) => supersededBy === undefined)
   const currentWork = Map.groupBy(current, ({ submission }) => submission)
-  const earlierWork = Map.groupBy(inputs.labSubmissions, ({ supersededBy }) => supersededBy)
-  const names = [...currentWork.keys()].sort()
+  const timed = inputs.labSubmissions.filter(({ state }) => state !== 'untimed')
+  const untimedWork = inputs.labSubmissions.filter(({ state }) => state === 'untimed')
+  const earlierWork = Map.groupBy(timed, ({ supersededBy }) => supersededBy)
+  const names = [...new Set(inputs.labSubmissions.map(uploadName))].sort()
   const students = settings.roster ?? inferStudents(names, submitters)
   const ownership = findOwnership(settings, names, students)
   const { unmatched } = ownership
-  const labTime = labTimes(inputs.labSubmissions, ownership)
+  const labTime = labTimes(timed, ownership)
   const order = uploadOrder(current, ownership)
   const byAge = newestFirst(current, ownership)
   const entries = settings.sheet && platformEntries(settings.sheet, settings.labs)
 
   const grade = (student: Student, lateDays: LateDayUse): StudentResult => {
-    const uploads = ownership.owned.get(student.id)?.toSorted(byAge) ?? []
+    const owned = ownership.owned.get(student.id) ?? []
+    const uploads = owned.filter((name) => currentWork.has(name)).sort(byAge)
     const labSubmissions = uploads.flatMap((name) => currentWork.get(name)!)
     const earlier = uploads
       .flatMap((name) => earlierWork.get(name) ?? [])
       .sort((a, b) => (labTime(b).at ?? 0) - (labTime(a).at ?? 0))
     const candidates = [...labSubmissions, ...earlier]
-    const measure = (version: LabSubmission): LabLateness =>
-      measureLateness(student, labTime(version), settings, lateDays.days)
-    const assess = (version: LabSubmission): VersionScore => {
-      const { late, penalty } = measure(version)
+    const measure = (version: LabSubmission, days = lateDays.days): LabLateness =>
+      measureLateness(student, version.state === 'untimed' ? version.firstSubmitted! : labTime(version), settings, days)
+    const assess = (version: LabSubmission, days?: number): VersionScore => {
+      const { late, penalty } = measure(version, days)
       const result = report(version.submission, version.lab)
       return { score: result && applyPenalty(result.score, penalty), lateMs: late }
     }
+    const untimed = untimedWork.filter(
+      (each) => owned.includes(uploadName(each)) && couldWin(each, candidates, assess, settings.rules?.freeDays),
+    )
     const work = settings.labs.map((lab) => {
       const newest = countedWork(lab, labSubmissions, settings)
       const owners = ownership.owners.get(newest.labSubmission?.submission ?? '') ?? []
       return bestWork(newest, { candidates, owners, assess })
     })
     const entered = entries?.get(student.id)?.filter((each) => !isOurEntry(each, inputs.exports?.get(student.id))) ?? []
-    const result = gradeStudent(inputs, { student, work, labSubmissions, labTime, order, unmatched, entered, lateDays })
+    const own = { student, work, labSubmissions, untimed, labTime, order, unmatched, entered, lateDays }
+    const result = gradeStudent(inputs, own)
     return {
       grade: result,
       hasPenalty: () => candidates.some((each) => each.missing === undefined && measure(each).penalty > 0),
-      findReviews: () => findReviews(result, { work, labSubmissions: candidates, unmatched, report, assess }),
+      findReviews: () => findReviews(result, { ...own, labSubmissions: candidates, report, assess }),
     }
   }
   return { students, names, unmatched, grade }

@@ -74,6 +74,20 @@ export function bestWork(newest: CountedWork, { candidates, owners, assess }: Ve
   return { ...newest, labSubmission: work, newestScore }
 }
 
+/** Whether a version would earn more than all the others of its lab, with any number of late days. */
+export function couldWin(
+  version: LabSubmission,
+  others: readonly LabSubmission[],
+  assess: (work: LabSubmission, lateDays: number) => VersionScore,
+  freeDays = 0,
+): boolean {
+  const rivals = others.filter((each) => each.lab === version.lab && isGradable(each))
+  const budgets = Array.from({ length: freeDays + 1 }, (_, days) => days)
+  return budgets.some((days) =>
+    rivals.every((each) => (assess(version, days).score ?? 0) > (assess(each, days).score ?? 0)),
+  )
+}
+
 /**
  * Returns the newest submission that contains the lab's challenge. An upload with only a challenge has no lab files to
  * date it by, so we also look at the challenge's own files.

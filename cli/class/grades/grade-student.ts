@@ -36,6 +36,8 @@ interface StudentInputs {
   readonly labSubmissions: readonly LabSubmission[]
   readonly labTime: (labSubmission: LabSubmission) => SubmissionTime
   readonly order: UploadOrder
+  /** The uploads that could raise the grade, depending on their unknown times. */
+  readonly untimed: readonly LabSubmission[]
   readonly unmatched: readonly UnmatchedSubmission[]
   /** The student's existing grades and statuses in the platform's gradebook. */
   readonly entered: readonly PlatformEntry[]

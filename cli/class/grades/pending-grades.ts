@@ -6,7 +6,7 @@ import type { CountedWork } from './counted-work.ts'
 import type { UploadOrder } from './upload-times.ts'
 import { latePolicyFor, type DeadlineSettings } from './lateness.ts'
 import type { UnmatchedSubmission } from './ownership.ts'
-import { uploadOrderQuestion, statusQuestion } from './unclear-uploads.ts'
+import { timeQuestion, uploadOrderQuestion, statusQuestion } from './unclear-uploads.ts'
 import { formatNames } from '../../shared/format-names.ts'
 
 export const unidentifiedRemark = 'no grade yet: the instructor has to confirm a change to the roster or the uploads'
@@ -32,6 +32,7 @@ interface StudentInputs {
   readonly settled: readonly string[]
   readonly isUnidentified: boolean
   readonly order: UploadOrder
+  readonly untimed: readonly LabSubmission[]
   readonly unmatched: readonly UnmatchedSubmission[]
 }
 
@@ -46,13 +47,15 @@ export function pendingGrade(work: readonly CountedWork[], inputs: StudentInputs
   const question =
     inputs.settings.anyway === true || due.length === 0
       ? undefined
-      : (workQuestion(work, inputs) ??
+      : (timeQuestion(due, inputs.untimed) ??
+        workQuestion(work, inputs) ??
         missingLabQuestion(due) ??
         uploadOrderQuestion(due, inputs.labSubmissions, inputs.order) ??
         ownershipQuestion(work, inputs) ??
         statusQuestion(inputs.student, inputs.labSubmissions))
   if (question === undefined) return undefined
-  const unclearLabs = due.filter(mayBeElsewhere).map(({ lab }) => lab)
+  const isUntimed = ({ lab }: CountedWork): boolean => inputs.untimed.some((each) => each.lab === lab)
+  const unclearLabs = due.filter((each) => mayBeElsewhere(each) || isUntimed(each)).map(({ lab }) => lab)
   return unclearLabs.length === 0 ? { question } : { question, unclearLabs }
 }
 

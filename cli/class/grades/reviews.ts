@@ -8,6 +8,7 @@ import { contentHash, type LabSubmission } from '../submissions/lab-submission.t
 import { newestChallengeAttempt, type CountedWork, type VersionScore } from './counted-work.ts'
 import type { UnmatchedSubmission } from './ownership.ts'
 import type { LabGrade, StudentGrade } from './student-grade.ts'
+import { describeUntimed } from './unclear-uploads.ts'
 
 /** A grade that may be too low. It stands until the instructor changes it. */
 export interface Review {
@@ -18,7 +19,7 @@ export interface Review {
   readonly grade?: LabGrade
   /** Untrusted text, without final periods. */
   readonly reasons: readonly string[]
-  /** Whether the instructor has to say which of a submission's files counts. */
+  /** Whether the instructor has to say which of a submission's files counts, or when it was submitted. */
   readonly isQuestion: boolean
   /** Set if fixing the submitted files could raise the grade. */
   readonly isAboutFiles?: true
@@ -29,6 +30,7 @@ interface ReviewInputs {
   readonly work: readonly CountedWork[]
   /** The work from all of the student's and their group's submissions, newest first. */
   readonly labSubmissions: readonly LabSubmission[]
+  readonly untimed: readonly LabSubmission[]
   readonly unmatched: readonly UnmatchedSubmission[]
   readonly report: (submission: string, lab: string) => LabReport | undefined
   readonly assess: (work: LabSubmission) => VersionScore
@@ -49,7 +51,10 @@ function reviewLab(student: Student, grade: LabGrade, work: CountedWork, inputs:
   const report = counted && inputs.report(counted.submission, lab)
   // An ungraded lab's tasks can be worth no points.
   const isFull = points === max && (report?.tasks.every(({ status }) => status === 'passed') ?? true)
-  if (points === null || byHand !== undefined || isFull) return []
+  if (points === null || byHand !== undefined) return []
+  const doubts = inputs.untimed.filter((each) => each.lab === lab).map(describeUntimed)
+  if (doubts.length > 0) return [{ student, lab, grade, reasons: [...new Set(doubts)], isQuestion: true }]
+  if (isFull) return []
 
   const skipped = counted === undefined ? [] : skippedIn(counted)
   const otherWork = [

@@ -4,6 +4,24 @@ import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts
 import type { CountedWork } from './counted-work.ts'
 import type { UploadOrder } from './upload-times.ts'
 
+/** Asks about an untimed upload if there's no earlier work to grade in the meantime. */
+export function timeQuestion(work: readonly CountedWork[], untimed: readonly LabSubmission[]): string | undefined {
+  const upload = untimed.find((each) => work.some(({ lab, isWork }) => lab === each.lab && !isWork))
+  return upload && `${upload.lab}: ${describeUntimed(upload)}`
+}
+
+export function describeUntimed(upload: LabSubmission): string {
+  const name = `"${fullLine(uploadName(upload))}"`
+  if (upload.isArchived)
+    return `a version of ${name} was overwritten before its time was known. Grade that version again with its own time`
+  const hasCell = upload.owners?.some(({ submission }) => submission !== '')
+  const step = hasCell ? 'move that time a minute earlier' : `put ${name} in that roster's "submission" column`
+  return (
+    `${name} has new code, but its time is still an earlier upload's. Update the time in the assignment's roster. ` +
+    `If you repaired the file yourself, ${step}`
+  )
+}
+
 /** Asks the instructor about a second upload that is unreadable and might be newer. */
 export function uploadOrderQuestion(
   work: readonly CountedWork[],

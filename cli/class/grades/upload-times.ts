@@ -1,6 +1,7 @@
 import type { Student } from '../roster/student.ts'
 import type { LabSubmission, SubmissionTime } from '../submissions/lab-submission.ts'
 import { isChosenBy } from '../submissions/match-students.ts'
+import { fileDateToleranceMs } from '../submissions/upload.ts'
 import { labCodeHasher } from './lab-code.ts'
 import type { Ownership } from './ownership.ts'
 
@@ -8,9 +9,6 @@ import type { Ownership } from './ownership.ts'
 export type UploadOrder = (a: string, b: string) => number
 
 export const unknownTime: SubmissionTime = { at: null, from: '' }
-
-/** Copying and unpacking overwrite file dates, so a difference smaller than this doesn't show which file is newer. */
-const fileDateToleranceMs = 60_000
 
 /**
  * Determines when each submission was made. The download may have a time for each submission, and the roster may have
@@ -36,7 +34,8 @@ export function submissionTimes(
     const newestOwners = (owners.get(name) ?? []).filter(({ id }) => newest.get(id) === name)
     const inRoster = Math.max(...newestOwners.flatMap(({ handedIn }) => handedIn ?? []))
     const isRosterLater = inRoster > -Infinity && (time.from !== 'platform' || inRoster >= time.at!)
-    return [name, isRosterLater ? { at: inRoster, from: 'roster' } : time]
+    const cell = newestOwners.find(({ handedIn }) => handedIn === inRoster)?.timeCell
+    return [name, isRosterLater ? { at: inRoster, from: 'roster', ...cell } : time]
   })
   return new Map(times)
 }

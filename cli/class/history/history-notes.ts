@@ -9,6 +9,7 @@ import type { BuiltTerm, KeptWork } from '../term/build-term.ts'
 const reasons: { readonly [reason in Exclude<KeepReason, 'unclear'>]: string } = {
   absent: "this download doesn't contain it",
   older: 'this download has an older version',
+  untimed: 'the code has changed, but its submission time has not',
   unusable: "the version in this download can't be graded",
 }
 

@@ -12,7 +12,7 @@ export function renameQuestions(term: StoredTerm): string[] {
 }
 
 function swapQuestions(term: StoredTerm): string[] {
-  const disputed = countedLabSubmissions(term).filter(({ isDisputed }) => isDisputed)
+  const disputed = countedLabSubmissions(term).filter(({ state }) => state === 'disputed')
   const items = disputed.flatMap(({ lab, owners = [] }) =>
     owners.map((each) => `  ${lab}: ${safeLine(displayName(each), 150)}`),
   )

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { oldTables, readOldClass, type OldClass } from '../../compat/read-old-class.ts'
+import { backUpDatabase, upgradeVersion2, type OldClass } from '../../compat/upgrade-class.ts'
+import { oldTables, readOldClass } from '../../compat/read-old-class.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { UsageError } from '../../shared/failure.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
@@ -16,11 +17,12 @@ export const stateFile = 'class.sqlite'
 
 /** "PLcl" in ASCII. It's stored in the SQLite header to identify the file as a Peerlab class. */
 const applicationId = 0x504c636c
-const schemaVersion = 2
+const schemaVersion = 3
 
-/** `records` has a row for each field of a `StoredTerm`, except for its lab submissions. */
+/** `records` has a row for each field of a `StoredTerm`, except for its uploads and its lab submissions. */
 const schema = `
   CREATE TABLE records (name TEXT PRIMARY KEY, json TEXT NOT NULL) STRICT;
+  CREATE TABLE uploads (position INTEGER PRIMARY KEY, json TEXT NOT NULL) STRICT;
   CREATE TABLE work (
     submission TEXT NOT NULL, lab TEXT NOT NULL, json TEXT NOT NULL, PRIMARY KEY (submission, lab)
   ) STRICT;
@@ -48,26 +50,34 @@ export function requireResults(path: string): void {
   )
 }
 
+interface OpenOptions {
+  readonly create?: boolean
+  /** Receives the path of the copy that we make before we convert an earlier release's database. */
+  readonly onBackup?: ((path: string) => void) | undefined
+}
+
 /** The SQLite database that stores a class. Writes are atomic, so a crash never leaves a partial result. */
 export class ClassState {
   readonly #database: DatabaseSync
   readonly #directory: string
+  readonly #onBackup: OpenOptions['onBackup']
   /** An earlier release's class. Reading leaves its database as it is, and the first write converts it. */
   #old: OldClass | undefined
   /** We track this ourselves, because the database's `isOpen` property requires Node 22.15. */
   #isOpen = true
 
-  private constructor(database: DatabaseSync, directory: string) {
+  private constructor(database: DatabaseSync, directory: string, onBackup: OpenOptions['onBackup']) {
     this.#database = database
     this.#directory = directory
+    this.#onBackup = onBackup
   }
 
   /** Opens the database. Throws if the file isn't a Peerlab class, or if it's missing and `create` isn't set. */
-  static open(path: string, { create = false } = {}): ClassState {
+  static open(path: string, { create = false, onBackup }: OpenOptions = {}): ClassState {
     if (!create) requireResults(path)
     try {
       const database = new DatabaseSync(path)
-      const state = new ClassState(database, resolve(dirname(path)))
+      const state = new ClassState(database, resolve(dirname(path)), onBackup)
       state.#prepare(path)
       return state
     } catch (error) {
@@ -88,29 +98,39 @@ export class ClassState {
     const isEmpty = this.#database.prepare('SELECT name FROM sqlite_schema').get() === undefined
     if (owner === applicationId && version === 1) {
       this.#old = readOldClass(this.#database)
+    } else if (owner === applicationId && version === 2) {
+      this.#old = upgradeVersion2(this.#database, this.#readTerm())
     } else if (owner === 0 && version === 0 && isEmpty) {
       this.#write(() => this.#database.exec(schema))
     } else if (owner !== applicationId || version !== schemaVersion) {
       this.#database.close()
-      throw new UsageError(
-        `${path} wasn't created by this version of Peerlab.`,
-        'Move the file, or choose another directory with --out.',
-      )
+      throw owner === applicationId
+        ? new UsageError(`${path} is from a newer version of Peerlab.`, 'Update Peerlab, and run this command again.')
+        : new UsageError(`${path} wasn't created by Peerlab.`, 'Move the file, or choose another directory with --out.')
     }
   }
 
   /** Returns undefined if the database is still empty. The work is sorted by submission and lab. */
   read(): StoredTerm | undefined {
     if (this.#old !== undefined) return this.#old.term
+    const term = this.#readTerm()
+    return term && { ...term, uploads: this.#readWork('SELECT json FROM uploads ORDER BY position') }
+  }
+
+  #readTerm(): Omit<StoredTerm, 'uploads'> | undefined {
     const records = this.#database.prepare('SELECT name, json FROM records').all()
     if (records.length === 0) return undefined
-    const work = this.#database.prepare('SELECT json FROM work ORDER BY submission, lab').all()
     const decode = (text: string): string => decodePaths(text, this.#directory)
-    const labSubmissions = work
-      .map(({ json }) => JSON.parse(json as string) as LabSubmission)
-      .map((each) => ({ ...each, download: each.download && decode(each.download) }))
+    const labSubmissions = this.#readWork('SELECT json FROM work ORDER BY submission, lab')
     const fields = records.map(({ name, json }) => [name, JSON.parse(json as string, inStrings(decode)) as unknown])
     return { ...Object.fromEntries(fields), labSubmissions } as StoredTerm
+  }
+
+  #readWork(query: string): LabSubmission[] {
+    const rows = this.#database.prepare(query).all()
+    return rows
+      .map(({ json }) => JSON.parse(json as string) as LabSubmission)
+      .map((each) => ({ ...each, download: each.download && decodePaths(each.download, this.#directory) }))
   }
 
   /** Replaces the class and adds results in one transaction. */
@@ -149,11 +169,14 @@ export class ClassState {
 
   #setTerm(term: StoredTerm): void {
     this.#setRecords(term)
-    this.#database.exec('DELETE FROM work')
+    this.#database.exec('DELETE FROM uploads; DELETE FROM work')
     const encode = pathEncoder(term, this.#directory)
-    const insert = this.#database.prepare('INSERT INTO work VALUES (?, ?, ?)')
-    for (const { download, ...work } of term.labSubmissions)
-      insert.run(work.submission, work.lab, JSON.stringify({ ...work, download: download && encode(download) }))
+    const toJson = ({ download, ...work }: LabSubmission): string =>
+      JSON.stringify({ ...work, download: download && encode(download) })
+    const insertUpload = this.#database.prepare('INSERT INTO uploads VALUES (?, ?)')
+    for (const [position, upload] of term.uploads.entries()) insertUpload.run(position, toJson(upload))
+    const insertWork = this.#database.prepare('INSERT INTO work VALUES (?, ?, ?)')
+    for (const work of term.labSubmissions) insertWork.run(work.submission, work.lab, toJson(work))
   }
 
   #setRecords(term: StoredTerm): void {
@@ -176,6 +199,10 @@ export class ClassState {
   }
 
   #write(action: () => void): void {
+    if (this.#old !== undefined) {
+      const copy = backUpDatabase(join(this.#directory, stateFile))
+      this.#onBackup?.(copy)
+    }
     this.#database.exec('BEGIN IMMEDIATE')
     try {
       if (this.#old !== undefined) this.#convert(this.#old)

@@ -6,9 +6,9 @@ import { isAbsolute, relative, resolve } from 'node:path'
 import type { StoredTerm } from '../term/assignment.ts'
 
 /** Returns a function that converts the class's paths wherever they occur in a text. */
-export function pathEncoder({ settings, labSubmissions }: StoredTerm, directory: string): (text: string) => string {
+export function pathEncoder({ settings, uploads }: StoredTerm, directory: string): (text: string) => string {
   const { classFile, inputs = [], savedOptions = {} } = settings
-  const downloads = labSubmissions.map(({ download }) => download)
+  const downloads = uploads.map(({ download }) => download)
   const paths = [...new Set([directory, classFile, ...inputs, ...Object.values(savedOptions), ...downloads])]
     .filter((path = '') => isAbsolute(path))
     .map((path = '') => path.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'))

@@ -147,7 +147,7 @@ function checkComplete(
   found: ReadonlyMap<string, ShardResult>,
   counted: readonly LabSubmission[],
 ): void {
-  const graded = new Set([...found.values()].map(({ labSubmission }) => labSubmission.submission))
+  const graded = new Set([...found.values()].map(({ labSubmission }) => uploadName(labSubmission)))
   for (const work of counted) if (!found.has(workKey(work))) graded.delete(uploadName(work))
   const missing = submissions.filter((name) => !graded.has(name))
   if (missing.length === 0) return

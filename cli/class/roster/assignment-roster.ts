@@ -47,7 +47,7 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
   return {
     ...own,
     students: classRoster.students.map((student) => {
-      const { handedIn: _handedIn, ...base } = student
+      const { handedIn: _at, timeCell: _cell, ...base } = student
       if (!rows.has(student)) return base
       const row = withAssignmentRow(student, rows.get(student))
       const { extension } = deadlineOf(base) > deadlineOf(row) ? base : row

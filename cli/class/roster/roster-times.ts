@@ -25,7 +25,7 @@ export interface TimeOptions extends DateOptions {
   readonly due?: number | null
 }
 
-type Times = Pick<Student, 'extension' | 'handedIn' | 'status'>
+type Times = Pick<Student, 'extension' | 'handedIn' | 'timeCell' | 'status'>
 
 /** Platforms show deadlines without seconds, so 23:59 and the end of that day are the same deadline. */
 function isSameMinute(a: number, b: number | null): boolean {
@@ -77,11 +77,14 @@ export class RosterTimes {
   /** Throws if the instructor's own `extension` cell is invalid. All other problems go into {@link problems}. */
   read(row: TableRow, id: string): Times {
     const extension = this.#extensionOf(row, id)
-    const handedIn = this.#timestamp(this.#cell(row, 'handed_in'), row, id, 'submission time')
+    const text = this.#cell(row, 'handed_in')
+    const handedIn = this.#timestamp(text, row, id, 'submission time')
+    const column = this.#columns.get('handed_in')?.find((i) => cleanCell(row.cells[i]!) === text) ?? 0
+    const isExported = this.#worksheet !== undefined && normalizeHeader(this.#table.header[column]!) !== 'handed in'
     const status = this.#statusOf(row, id)
     return {
       ...(extension === undefined ? {} : { extension }),
-      ...(handedIn === undefined ? {} : { handedIn }),
+      ...(handedIn === undefined ? {} : { handedIn, timeCell: { text, isExported } }),
       ...(status === undefined ? {} : { status }),
     }
   }

@@ -24,6 +24,7 @@ export interface Student {
     | { readonly until: number; readonly isEarly?: true }
   /** The time of the student's newest submission according to the platform, in ms since 1970. */
   readonly handedIn?: number
+  readonly timeCell?: TimeCell
   /** The state of the student's submission, according to Moodle's worksheet. */
   readonly status?: 'submitted' | 'draft' | 'reopened'
   /** The roster's `formerly` cell: the student's previous ID, email address, or name, or `none` for a new student. */
@@ -36,6 +37,13 @@ export interface Student {
   readonly mightBe?: readonly (Identity & Pick<Student, 'earlierRows'>)[]
   /** Set along with `mightBe` if we know who the student is, but other files may still confuse them with another. */
   readonly hold?: Hold
+}
+
+/** The roster's cell that a submission time was read from. */
+export interface TimeCell {
+  readonly text: string
+  /** Whether the platform wrote it, rather than the instructor. */
+  readonly isExported: boolean
 }
 
 export interface Hold {

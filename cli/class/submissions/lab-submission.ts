@@ -1,12 +1,19 @@
 import { createHash } from 'node:crypto'
-import type { Student } from '../roster/student.ts'
+import type { Student, TimeCell } from '../roster/student.ts'
 
 /** When a submission was made, and where we got that time from. */
-export interface SubmissionTime {
+export interface SubmissionTime extends Partial<TimeCell> {
   /** The submission time in ms since 1970, or null if it's unknown. */
   readonly at: number | null
   readonly from: 'roster' | 'platform' | 'files' | ''
+  /** Set if `at` is in doubt, because another upload has it. The true time is between `at` and this one. */
+  readonly latest?: number | undefined
+  /** The time that this one replaced, which returns if this one turns out to be the next upload's. */
+  readonly former?: SubmissionTime | undefined
 }
+
+/** "Which uploads count" in docs/gradebooks.md explains each of these. */
+export type UploadState = 'listed' | 'gone' | 'unlisted' | 'moved' | 'replaced' | 'untimed' | 'disputed'
 
 export interface SubmittedFile {
   /** Relative to the lab's directory, with forward slashes. */
@@ -46,7 +53,11 @@ export interface LabSubmission {
   /** The submission time according to the platform, as ISO 8601 in UTC. */
   readonly handedInAt?: string
   /** The submission time according to the download and its roster. It overrides every other time. */
-  readonly firstSubmitted?: SubmissionTime
+  readonly firstSubmitted?: SubmissionTime | undefined
+  /** The newest file date among all of the submission's labs, in ms since 1970. */
+  readonly copiedAt?: number
+  /** What the platform calls this upload: Canvas's file ID, or the time in another platform's file name. */
+  readonly platformId?: string | undefined
   /** The students that the submission belongs to, as the last roster that listed them had them. */
   readonly owners?: readonly Owner[]
   /** If it has no owners, the IDs of the students that it might belong to. */
@@ -61,8 +72,7 @@ export interface LabSubmission {
   readonly upload?: { readonly [lab: string]: string }
   /** Set if it comes from the database, because none of the run's downloads has it. */
   readonly isArchived?: true
-  /** Set on stored work that may have been filed under the wrong student, who gets no grade until that's settled. */
-  readonly isDisputed?: boolean
+  readonly state?: UploadState
   /** Set on an earlier version, whose own `submission` has a suffix. It names the submission that it's a version of. */
   readonly supersededBy?: string
   /** The key of its result in the database. */
@@ -84,9 +94,12 @@ export function uploadName({ submission, supersededBy }: LabSubmission): string 
   return supersededBy ?? submission
 }
 
+const codeKeys = new WeakMap<LabSubmission, string>()
+
 /** Identifies one version of the code for a lab, regardless of its owner. */
 export function codeKey(work: LabSubmission): string {
-  return `${work.lab} ${contentHash(work)}`
+  if (!codeKeys.has(work)) codeKeys.set(work, `${work.lab} ${contentHash(work)}`)
+  return codeKeys.get(work)!
 }
 
 /** Identifies a submission's work on a lab. */

@@ -44,7 +44,7 @@ function brightspacePattern(date: string): RegExp {
 
 /** Canvas: ashann_1001_456_gossip.ts, ashann_LATE_1001_456_gossip.ts, and ashann_1001_text.html or _link.html */
 const canvasPattern =
-  /^(?<submission>(?<who>[\p{L}\p{N}_]+?)(?<late>_LATE)?_(?<number>\d+))_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+)$/iu
+  /^(?<submission>(?<who>[\p{L}\p{N}_]+?)(?<late>_LATE)?_(?<number>\d+))_(?:(?<fileId>\d+)_|(?=(?:text|link)\.html$))(?<file>.+)$/iu
 
 /**
  * The platforms' naming schemes (see docs/gradebooks.md). The group `who` captures a name, `number`
@@ -83,6 +83,12 @@ export function parsePlatformName(name: string): PlatformName | undefined {
     }
   }
   return undefined
+}
+
+/** Canvas numbers the files in the order of their upload, so the highest ID stands for a submission. */
+export function canvasFileId(names: readonly string[]): string | undefined {
+  const ids = names.filter(isCanvasName).flatMap((name) => canvasPattern.exec(name)!.groups!['fileId'] ?? [])
+  return ids.sort((a, b) => Number(a) - Number(b)).at(-1)
 }
 
 export function isCanvasName(name: string): boolean {

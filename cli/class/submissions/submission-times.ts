@@ -16,7 +16,7 @@ export function withTimes(
 ): LabSubmission[] {
   const index = indexSubmissions(work, settings)
   const findTime = labTimes(work, findOwnership(index, index.submissions, listStudents({ ...settings, ...index })))
-  return work.map((each) => (each.missing === undefined ? { ...each, firstSubmitted: findTime(each) } : each))
+  return work.map((each) => ({ ...each, firstSubmitted: findTime(each) }))
 }
 
 /**

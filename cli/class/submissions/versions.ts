@@ -2,22 +2,25 @@
 import { isStarterText } from '../../grading/lab/is-starter-text.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
 import { contentHash, isGradable, workKey, type LabSubmission, type SubmittedFile } from './lab-submission.ts'
+import { fileDateToleranceMs } from './upload.ts'
 
 /** Why a version stays the newest, even though a later download has the same submission. */
-export type KeepReason = 'absent' | 'unclear' | 'unusable' | 'older'
-
-/** Copying a directory sets file times in arbitrary order, so a smaller difference doesn't show which file is newer. */
-const fileTimeToleranceMs = 60_000
+export type KeepReason = 'absent' | 'unclear' | 'unusable' | 'older' | 'untimed'
 
 /**
- * Returns each submission's newest version of each lab, followed by the earlier ones under names of their own.
+ * Returns each submission's newest version of each lab, and the others under names of their own. An untimed upload
+ * is never the newest, because we only grade it to see whether its time matters.
  *
  * @param work in the order of its downloads
  */
 export function arrangeVersions(work: readonly LabSubmission[]): LabSubmission[] {
-  return [...Map.groupBy(work, workKey).values()].flatMap((versions) => {
+  return [...Map.groupBy(work, workKey).values()].flatMap((all) => {
+    const versions = all.filter(({ state }) => state !== 'untimed')
+    const untimed = firstOfEach(all.filter(({ state }) => state === 'untimed')).map(asVersion)
+    if (versions.length === 0) return untimed
     const newest = versions.reduce(chooseNewer)
-    return newest.trouble === undefined ? [newest, ...earlierVersions(newest, versions)] : newest
+    const earlier = newest.trouble === undefined ? firstOfEach([newest, ...versions.filter(isGradable)]) : []
+    return [newest, ...earlier.filter((each) => each !== newest).map(asVersion), ...untimed]
   })
 }
 
@@ -36,6 +39,7 @@ export function reasonToKeep(earlier: LabSubmission, later: LabSubmission): Keep
   // Early releases stored unmodified starter code as if it were the student's work.
   const isStarter = ({ text }: SubmittedFile): boolean => isStarterText(text, findManifest(earlier.lab))
   if (later.missing === 'untouched' && earlier.files.every(isStarter)) return undefined
+  if (later.state === 'untimed') return 'untimed'
   if (later.missing === 'unclear') return 'unclear'
   if (later.missing !== undefined) return 'absent'
   if (later.trouble !== undefined) return 'unusable'
@@ -71,15 +75,17 @@ function isOlder(a: LabSubmission, b: LabSubmission): boolean {
   // The download still contains the other version, but another candidate has won.
   if (a.alternatives?.includes(contentHash(b)) === true) return false
   if (a.writtenAt === undefined || b.writtenAt === undefined) return false
-  return Date.parse(a.writtenAt) < Date.parse(b.writtenAt) - fileTimeToleranceMs
+  return Date.parse(a.writtenAt) < Date.parse(b.writtenAt) - fileDateToleranceMs
 }
 
 /** Of the versions with the same code, only the one that was submitted first matters. */
-function earlierVersions(newest: LabSubmission, versions: readonly LabSubmission[]): LabSubmission[] {
+function firstOfEach(versions: readonly LabSubmission[]): LabSubmission[] {
   const time = ({ firstSubmitted }: LabSubmission): number => firstSubmitted?.at ?? 0
-  const oldestFirst = [newest, ...versions.filter(isGradable)].sort((a, b) => time(a) - time(b))
-  return [...Map.groupBy(oldestFirst, contentHash)].flatMap(([hash, [first]]) => {
-    const submission = `${newest.submission} (version ${hash.slice(0, 8)})`
-    return first === newest ? [] : { ...first!, submission, supersededBy: newest.submission }
-  })
+  const oldestFirst = versions.toSorted((a, b) => time(a) - time(b))
+  return [...Map.groupBy(oldestFirst, contentHash).values()].map((copies) => copies[0]!)
+}
+
+function asVersion(work: LabSubmission): LabSubmission {
+  const label = `${work.state === 'untimed' ? 'untimed version' : 'version'} ${contentHash(work).slice(0, 8)}`
+  return { ...work, submission: `${work.submission} (${label})`, supersededBy: work.submission }
 }

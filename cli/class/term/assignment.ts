@@ -32,7 +32,9 @@ export interface LabAssignment extends AssignmentBase {
 export interface StoredTerm {
   readonly settings: ClassSettings
   readonly assignments: readonly Assignment[]
-  /** Includes work that doesn't currently count, because its lab isn't graded or its student left the roster. */
+  /** Every upload that a run has read. Only `class withdraw` removes one. */
+  readonly uploads: readonly LabSubmission[]
+  /** The versions that the last run chose from the uploads, even if their lab isn't graded or their student has left. */
   readonly labSubmissions: readonly LabSubmission[]
   readonly manualGrades: readonly ManualGrade[]
   readonly history: ClassHistory

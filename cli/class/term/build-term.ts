@@ -1,13 +1,11 @@
 import type { ClassSettings } from '../grades/class-settings.ts'
 import { indexSubmissions } from '../grades/ownership.ts'
-import { moveRecords, ownerFinder, type StudentMoves } from '../history/follow-students.ts'
+import { moveRecords, type StudentMoves } from '../history/follow-students.ts'
 import { emptyHistory } from '../history/history.ts'
 import { withOurColumns } from '../history/platform-grades.ts'
-import { recallWork } from '../history/recall-work.ts'
-import type { Student } from '../roster/student.ts'
-import { codeKey, toOwner, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
-import { matchNames } from '../submissions/match-students.ts'
-import { arrangeVersions, listVersions, reasonToKeep, type KeepReason } from '../submissions/versions.ts'
+import { updateUploads } from '../history/update-uploads.ts'
+import { codeKey, uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
+import { arrangeVersions, reasonToKeep, type KeepReason } from '../submissions/versions.ts'
 import { labAssignments, type LabAssignment, type StoredTerm } from './assignment.ts'
 import type { Declaration, DeclaredLabs } from './declaration.ts'
 
@@ -25,12 +23,13 @@ export interface KeptWork {
 /** Builds the term from its declaration. Of the stored class, it uses only the work and the students' records. */
 export function buildTerm(declaration: Declaration): BuiltTerm {
   const { earlier } = declaration
-  const { history = emptyHistory, labSubmissions: stored = [] } = earlier ?? {}
+  const { history = emptyHistory, labSubmissions = [], uploads = [] } = earlier ?? {}
   const parts = declaration.assignments.map((assignment) =>
-    assignment.kind === 'labs' ? buildLabs(assignment, earlier) : { assignment, work: [], kept: [] },
+    assignment.kind === 'labs' ? buildLabs(assignment, declaration) : { assignment, uploads: [], work: [], kept: [] },
   )
   const assignments = parts.map(({ assignment }) => assignment)
   const declaredLabs = labAssignments({ assignments }).flatMap(({ labs }) => labs)
+  const isUndeclared = ({ lab }: LabSubmission): boolean => !declaredLabs.includes(lab)
   const listed = listSubmissions({ assignments })
   const { sheet, hasTermGrade } = declaration.settings
   const labsSheet = sheet && !hasTermGrade && { sheet: withOurColumns(sheet, listed.labs, history) }
@@ -40,7 +39,8 @@ export function buildTerm(declaration: Declaration): BuiltTerm {
     ...moved,
     settings,
     assignments,
-    labSubmissions: [...parts.flatMap(({ work }) => work), ...stored.filter(({ lab }) => !declaredLabs.includes(lab))],
+    uploads: [...parts.flatMap((part) => part.uploads), ...uploads.filter(isUndeclared)],
+    labSubmissions: [...parts.flatMap(({ work }) => work), ...labSubmissions.filter(isUndeclared)],
     history: { ...history, students, formerStudents },
     kept: parts.flatMap(({ kept }) => kept),
   }
@@ -61,45 +61,32 @@ export function listSubmissions(
 
 /** Finds stored work by lab rather than by assignment, so that assignments can be renamed, split, and joined. */
 function buildLabs(
-  { downloads, isFromEarlierDownload, isUnlisted, isResubmission, ...assignment }: DeclaredLabs,
-  earlier: StoredTerm | undefined,
-): { assignment: LabAssignment; work: LabSubmission[]; kept: KeptWork[] } {
-  const { labs, roster, sheet } = assignment.settings
-  const stored = listVersions(earlier?.labSubmissions.filter(({ lab }) => assignment.labs.includes(lab)) ?? [])
-  const recalled = recallWork(downloads.flat(), { stored, isFromEarlierDownload, isUnlisted, roster: roster ?? [] })
-  const versions = withOwners(recalled, downloads.at(-1) ?? [], roster ?? [])
+  declared: DeclaredLabs,
+  { earlier, settings }: Declaration,
+): { assignment: LabAssignment; uploads: readonly LabSubmission[]; work: LabSubmission[]; kept: KeptWork[] } {
+  const { downloads, isFromEarlierDownload: _earlier, isUnlisted: _unlisted, isResubmission, ...assignment } = declared
+  const { labs, sheet } = assignment.settings
+  const isOwn = ({ lab }: LabSubmission): boolean => assignment.labs.includes(lab)
+  const { uploads, counted: versions } = updateUploads(earlier?.uploads.filter(isOwn) ?? [], declared, settings)
   const listed = versions.filter(({ isArchived }) => !isArchived)
   // The shards divide the submissions by position, so the order must not depend on what each of them has stored.
-  const index = indexSubmissions([...listed, ...versions], assignment.settings)
-  const work = arrangeVersions(versions)
+  const index = indexSubmissions([...downloads.flat(), ...versions], assignment.settings)
+  const work = withLastDigests(arrangeVersions(versions), earlier?.labSubmissions.filter(isOwn) ?? [])
   const counted = work.filter(({ submission, lab }) => labs.includes(lab) && index.submissions.includes(submission))
   const ownSheet = sheet && { sheet: withOurColumns(sheet, labs, earlier?.history ?? emptyHistory) }
   return {
     assignment: { ...assignment, settings: { ...assignment.settings, ...index, ...ownSheet } },
+    uploads,
     work,
     kept: downloads.length === 0 || isResubmission ? [] : findKeptWork(counted, listed),
   }
 }
 
-/** Gives all versions of a submission the newest one's owners. The roster can also name one that isn't in its download. */
-function withOwners(
-  versions: readonly LabSubmission[],
-  lastDownload: readonly LabSubmission[],
-  roster: readonly Student[],
-): LabSubmission[] {
-  const findOwners = ownerFinder(roster)
-  const newest = new Map(versions.map((work) => [work.submission, work]))
-  const downloaded = new Set(lastDownload.map(({ submission }) => submission))
-  const others = [...newest.keys()].filter((name) => !downloaded.has(name))
-  const byName = matchNames(others, roster)
-  return versions.map((work) => {
-    const { submission: name, owners = [], candidates = [], returnTo } = newest.get(work.submission)!
-    const isOpen = owners.length === 0 || byName.files.has(name)
-    const named = isOpen ? roster.filter(({ id }) => byName.owners.get(name)?.includes(id)) : []
-    const rows = named.length > 0 ? named : findOwners({ owners })
-    const current = rows.length > 0 ? rows.map(toOwner) : owners
-    return { ...work, owners: current, candidates: byName.unsure.get(name) ?? candidates, returnTo }
-  })
+/** A merge grades nothing, so the work that its shards don't have keeps its results. */
+function withLastDigests(work: readonly LabSubmission[], graded: readonly LabSubmission[]): LabSubmission[] {
+  const keyOf = (each: LabSubmission): string => `${codeKey(each)} ${uploadName(each)}`
+  const digests = new Map(graded.map((each) => [keyOf(each), each.digest]))
+  return work.map((each) => (each.isArchived ? { ...each, digest: digests.get(keyOf(each)) } : each))
 }
 
 /** Work that one of the downloads has isn't worth a note, unless a later upload of it is unreadable. */

@@ -4,7 +4,6 @@ import type { Revisions } from '../../grading/lab/revisions.ts'
 import type { CliError } from '../../shared/failure.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
-import type { StoredWorkRules } from '../history/recall-work.ts'
 import type { DownloadOptions, ReadDownload } from '../read-download.ts'
 import type { DayOrder } from '../roster/timestamps.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
@@ -23,10 +22,14 @@ export interface Declaration<Settings = DeclaredSettings> {
 
 export type DeclaredSettings = Omit<ClassSettings, 'labs' | keyof SubmissionIndex>
 
-export interface DeclaredLabs extends Omit<LabAssignment, 'settings'>, StoredWorkRules {
+export interface DeclaredLabs extends Omit<LabAssignment, 'settings'> {
   readonly settings: AssignmentRules
   /** The work in each download, oldest first. */
   readonly downloads: readonly (readonly LabSubmission[])[]
+  /** Whether a stored upload's download is part of the assignment, but isn't read again. */
+  readonly isFromEarlierDownload?: (upload: LabSubmission) => boolean
+  /** Whether a stored upload's download has just been taken out of the assignment. */
+  readonly isUnlisted?: (upload: LabSubmission) => boolean
   /** Set if the download is another assignment's, so that it's normal for most of the work to be missing. */
   readonly isResubmission?: true
 }

@@ -65,7 +65,7 @@ export function gradeAssignments(
 
 /** A grade that's missing in one assignment would move the student's late days, so all their labs have to wait. */
 export function findUnidentified(term: StoredTerm): string[] {
-  const disputed = countedLabSubmissions(term).flatMap(({ isDisputed, owners = [] }) => (isDisputed ? owners : []))
+  const disputed = countedLabSubmissions(term).flatMap(({ state, owners = [] }) => (state === 'disputed' ? owners : []))
   return [term, ...activeAssignments(term)].flatMap(({ settings }) => listUnidentified(settings.roster, disputed))
 }
 
@@ -74,7 +74,7 @@ function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAss
   const manifests = readManifestsFor(assignments.flatMap(({ settings }) => settings.labs))
   const maxima = new Map(manifests.map((manifest) => [manifest.id, maxPoints(manifest)]))
   const submitters = countedLabSubmissions(term).map(uploadName)
-  const { asOf, timeZone } = term.settings
+  const { asOf, timeZone, rules } = term.settings
   const shared = {
     submitters,
     report,
@@ -85,7 +85,7 @@ function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAss
   }
   return new Map(
     assignments.map((assignment) => {
-      const settings = { ...assignment.settings, timeZone, ...(asOf !== undefined && { asOf }) }
+      const settings = { ...assignment.settings, timeZone, rules, ...(asOf !== undefined && { asOf }) }
       const labSubmissions = countedLabSubmissions(term, settings)
       return [assignment, { ...shared, settings, labSubmissions, excused: assignment.excused }]
     }),

@@ -42,6 +42,7 @@ it('keeps a manual grade through grading, regrading, and merging, until it is re
   const runs = await gradeClass()
   await set(runs, { student: 'ash, ann', why: 'Shown to me <in the lab>' })
   expect(runs.read('reports/ann.md')).toContain('85 of 100 points** (manual grade): Shown to me \\<in the lab\\>')
+  runs.setRoster(roster.replace('12-02T10', '12-02T11'))
   await runs.grade('in', { 'ann/gossip.ts': gossipWith('spread') })
   await runs.run((context) => regradeClass(context, { folder: runs.out, task: 'deliver' }, () => keywordGrader()))
   await runs.run((context) => mergeClasses(context, { folders: [runs.out], out: runs.path('merged') }))

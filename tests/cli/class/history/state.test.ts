@@ -5,25 +5,27 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { emptyHistory } from '../../../../cli/class/history/history.ts'
 import { ClassState, readStoredClass, stateFile } from '../../../../cli/class/history/state.ts'
 import { gossip, reportOf } from '../../support/class.ts'
-import { labSubmissionOf, settingsOf } from '../../support/class-data.ts'
+import { errorTextOf, labSubmissionOf, settingsOf } from '../../support/class-data.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
 let out: string
 beforeEach(() => void (out = createTempDir()))
 
 describe('ClassState', () => {
+  const foreign = "wasn't created by Peerlab.\nMove the file, or choose another directory with --out."
+  const newer = 'is from a newer version of Peerlab.\nUpdate Peerlab, and run this command again.'
   it.each([
     ["has another application's tables", 'CREATE TABLE own (a)'],
     ["has another application's ID", 'PRAGMA application_id = 7'],
     ["has another application's version", 'PRAGMA user_version = 1'],
-    ['comes from a newer Peerlab', `PRAGMA application_id = ${0x504c636c}; PRAGMA user_version = 3`],
-  ])('rejects a database that is missing or %s', (_, statement) => {
+    ['comes from a newer Peerlab', `PRAGMA application_id = ${0x504c636c}; PRAGMA user_version = 4`, newer],
+  ])('rejects a database that is missing or %s', (_, statement, message = foreign) => {
     const path = join(out, stateFile)
     expect(() => ClassState.open(path)).toThrow('No grading results found')
     const database = new DatabaseSync(path)
     database.exec(statement)
     database.close()
-    expect(() => ClassState.open(path, { create: true })).toThrow(/sqlite wasn't created by this version of Peerlab\.$/)
+    expect(errorTextOf(() => ClassState.open(path, { create: true }))).toBe(`${path} ${message}`)
   })
 
   it('finds the paths again after the class has moved, and leaves other text alone', () => {
@@ -32,7 +34,14 @@ describe('ClassState', () => {
       const summary = [`${input}, line 2: a\0b`, `--out ${join(out, home, 'grades')}`]
       const settings = settingsOf({ classFile, inputs: [input], summary })
       const labSubmissions = [labSubmissionOf('ann', { download })]
-      return { settings, assignments: [], labSubmissions, manualGrades: [], history: emptyHistory }
+      return {
+        settings,
+        assignments: [],
+        uploads: labSubmissions,
+        labSubmissions,
+        manualGrades: [],
+        history: emptyHistory,
+      }
     }
     mkdirSync(join(out, 'fall/grades'), { recursive: true })
     const state = ClassState.open(join(out, 'fall/grades', stateFile), { create: true })
@@ -48,7 +57,14 @@ describe('ClassState', () => {
     const [ann, bob] = ['ann', 'bob'].map((name) => labSubmissionOf(name, { digest: name }))
     const store = (labSubmissions, results?) =>
       state.store(
-        { settings: settingsOf(), assignments: [], labSubmissions, manualGrades: [], history: emptyHistory },
+        {
+          settings: settingsOf(),
+          assignments: [],
+          uploads: [],
+          labSubmissions,
+          manualGrades: [],
+          history: emptyHistory,
+        },
         results,
       )
     store(

@@ -70,7 +70,8 @@ describe('readRoster', () => {
     ['with US dates', withDates('12/14/2026', '11/30/2026 5:58 PM', '11/30/2026 6:10 PM', '12/13/2026 9:00 AM')],
     ['with spreadsheet serial dates', withDates('46370', '46356.748611111', '46356.756944444', '46369.375')],
   ])('reads the same students from a roster %s', (_, content) => {
-    expect(read(content).students).toEqual(students)
+    const withoutCells = (all) => all.map((each) => ({ ...each, timeCell: undefined }))
+    expect(withoutCells(read(content).students)).toEqual(withoutCells(students))
   })
 
   it('reads the same student names when the roster uses decomposed Unicode characters (NFD)', () => {

@@ -1,0 +1,98 @@
+/** Decides which of an assignment's uploads count, by giving each one a state. */
+import { labCodeHasher } from '../grades/lab-code.ts'
+import { measureLateness, type DeadlineSettings } from '../grades/lateness.ts'
+import type { Student } from '../roster/student.ts'
+import { codeKey, isGradable, type LabSubmission, type UploadState } from '../submissions/lab-submission.ts'
+import { hasGivenTime, mayBeSameUpload } from '../submissions/upload.ts'
+import { ownerFinder } from './follow-students.ts'
+import { holdsTimeOf } from './record-uploads.ts'
+
+export interface StateInputs {
+  readonly roster: readonly Student[]
+  /** The uploads as the last run left them. */
+  readonly stored: readonly LabSubmission[]
+  /** The listed uploads whose code we knew, but only from other students. */
+  readonly acquired: readonly LabSubmission[]
+  /** The downloads that this run has read again, under their stored paths. */
+  readonly reread: ReadonlySet<string | undefined>
+  /** Has the same value for all of one student's uploads. */
+  readonly ownerOf: (upload: LabSubmission) => string
+  readonly deadline: DeadlineSettings & { readonly freeDays: number }
+}
+
+/** Whether an upload takes no part in the grade. It stays that way until a listed download has it again. */
+export function isSetAside({ state }: LabSubmission): boolean {
+  return state === 'unlisted' || state === 'moved' || state === 'replaced'
+}
+
+/** @param uploads one student's, for one lab, in the order in which we first saw them */
+export function withStates(uploads: readonly LabSubmission[], inputs: StateInputs): LabSubmission[] {
+  const placed = uploads.map((upload) => ({ ...upload, state: stateByPlace(upload, inputs) }))
+  return placed.map((upload) => ({ ...upload, state: stateByTime(upload, placed, inputs) ?? upload.state }))
+}
+
+/** Returns one student's uploads that need grading. A copy that only has a file date takes the time of its original. */
+export function countedUploads(uploads: readonly LabSubmission[]): LabSubmission[] {
+  const counted = uploads.filter((upload) => !isSetAside(upload))
+  return counted.map((upload) => {
+    const original = counted.find((each) => each.state !== 'untimed' && codeKey(each) === codeKey(upload)) ?? upload
+    const takesTime = hasGivenTime(original) && !hasGivenTime(upload)
+    return takesTime ? { ...upload, firstSubmitted: original.firstSubmitted } : upload
+  })
+}
+
+function stateByPlace(upload: LabSubmission, inputs: StateInputs): UploadState {
+  const { roster, reread } = inputs
+  if (!upload.isArchived) return 'listed'
+  if (isSetAside(upload)) return upload.state!
+  const isUnanswered = roster.length > 0 && ownerFinder(roster)(upload).every(({ submission }) => submission === '')
+  if (upload.state === 'disputed' && isUnanswered) return 'disputed'
+  if (!reread.has(upload.download)) return 'gone'
+  // The instructor can answer a question about an upload by deleting or renaming it.
+  const isUnmatched = roster.length > 0 && (upload.owners ?? []).length === 0
+  const isEmpty = upload.missing !== undefined && upload.challenge === undefined
+  if (isUnmatched || isEmpty) return 'replaced'
+  if (hasMoved(upload, inputs)) return 'moved'
+  return isUnanswered && isSwapped(upload, inputs) ? 'disputed' : 'gone'
+}
+
+/** Students can submit the same code, so only a date that no other student's upload had shows that it's the same file. */
+function hasMoved(upload: LabSubmission, { stored, acquired, ownerOf }: StateInputs): boolean {
+  const date = upload.handedInAt ?? upload.writtenAt
+  const hasDate = (other: LabSubmission): boolean =>
+    date !== undefined && date === (other.handedInAt ?? other.writtenAt)
+  const isUnique = stored.every((other) => !hasDate(other) || isSetAside(other) || ownerOf(other) === ownerOf(upload))
+  return isUnique && acquired.some((copy) => hasDate(copy) && codeKey(copy) === codeKey(upload))
+}
+
+/** Misnamed uploads look just like resubmissions of each other's code. An owner who is in question may have any upload. */
+function isSwapped(upload: LabSubmission, { roster, acquired, ownerOf }: StateInputs): boolean {
+  const isOwnerInQuestion = ownerFinder(roster)(upload).length === 0
+  const received = acquired.filter((each) => isOwnerInQuestion || ownerOf(each) === ownerOf(upload))
+  return received.some(({ lab }) => lab === upload.lab) && acquired.map(codeKey).includes(codeKey(upload))
+}
+
+/** Returns undefined unless the upload came with another one's time, and that still matters. */
+function stateByTime(upload: LabSubmission, own: LabSubmission[], inputs: StateInputs): UploadState | undefined {
+  const { at, latest } = upload.firstSubmitted ?? {}
+  if (latest === undefined || isSetAside(upload) || upload.state === 'disputed' || !isGradable(upload)) return undefined
+  if (!own.some((each) => each.state !== 'moved' && holdsTimeOf(each, upload))) return undefined
+  const timed = own.filter((each) => !isSetAside(each) && hasGivenTime(each) && !each.firstSubmitted!.latest)
+  const hash = labCodeHasher()
+  if (timed.some((each) => hash(each) === hash(upload) && each.firstSubmitted!.at! <= at!)) return undefined
+  const isLater = (each: LabSubmission): boolean => upload.isArchived ?? own.indexOf(each) > own.indexOf(upload)
+  if (timed.some((each) => isLater(each) && mayBeSameUpload(each, upload))) return 'replaced'
+  return canChangePenalty(upload, inputs) ? 'untimed' : undefined
+}
+
+function canChangePenalty(upload: LabSubmission, { roster, deadline }: StateInputs): boolean {
+  const time = upload.firstSubmitted!
+  // When the instructor tries out a term in advance, the date of the run says nothing about its uploads.
+  const latest = { ...time, at: time.latest! > time.at! ? time.latest! : Date.UTC(9999) }
+  const owners = ownerFinder(roster)(upload)
+  const team = roster.filter((row) => owners.some((each) => each === row || (row.group && each.group === row.group)))
+  return team.some(
+    (row) =>
+      measureLateness(row, time, deadline, deadline.freeDays).penalty < measureLateness(row, latest, deadline).penalty,
+  )
+}
