@@ -21,7 +21,9 @@ const minKeyBytes = 16
  * existing hidden tests.
  */
 export function readKey(file: string): Key {
-  const fix = `To generate a key, run: node -e "console.log(crypto.randomBytes(32).toString('hex'))" > ${formatArgument(file)}`
+  const fix =
+    'If your class already has a key, find that file, because a new key changes the hidden tests.\n' +
+    `To generate a key, run: node -e "console.log(crypto.randomBytes(32).toString('hex'))" > ${formatArgument(file)}`
   const bytes = Buffer.from(decodeText(readInput(file, fileKinds.key, fix), 'utf-8').text.trim())
   if (bytes.length < minKeyBytes) {
     throw new UsageError(

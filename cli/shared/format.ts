@@ -50,3 +50,8 @@ export function excerpt(text: string, around: number, length: number): string {
   const end = start + length
   return `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`
 }
+
+/** Adds a period, unless the text has its own closing mark, as a message from a user's code may. */
+export function endSentence(text: string): string {
+  return /[.?!]$/.test(text) ? text : `${text}.`
+}

@@ -163,7 +163,7 @@ export function describeCallError(call: string, { name, message, invalid }: Subj
 
 const maxQuotedErrorLength = 64
 
-/** Ends a headline about an exception. A long message goes in the note. */
+/** Ends a headline about an exception. A message goes in the note if it's long or can't take a period. */
 export function describeThrow({ name, message }: SubjectFailure): { readonly but: string; readonly note?: string } {
   // Safari ends some messages with a period, and the headline adds its own.
   const clause = message
@@ -171,7 +171,7 @@ export function describeThrow({ name, message }: SubjectFailure): { readonly but
     .replace(' (cannot read property Symbol(Symbol.iterator))', '')
     // V8 prints this.#peers as this[#peers].
     .replace(/\[(#\w+)\]/g, '.$1')
-  if (clause.length <= maxQuotedErrorLength) return { but: `it threw ${name}: ${clause}` }
+  if (clause.length <= maxQuotedErrorLength && !/[.?!]$/.test(clause)) return { but: `it threw ${name}: ${clause}` }
   return { but: `it threw ${name}`, note: asSentence(`The error was: ${message}`) }
 }
 

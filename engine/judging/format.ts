@@ -29,7 +29,7 @@ export function ms(time: number): string {
 
 /** Ends the text with a period, unless it already ends a sentence. */
 export function asSentence(text: string): string {
-  return text.replace(/(?<![.?])$/, '.')
+  return text.replace(/(?<![.?!])$/, '.')
 }
 
 export function capitalize(text: string): string {

@@ -7,7 +7,6 @@ import { planFilesPath, type PresentationPage } from '../../../stage/protocol/pr
 import type { Branding } from '../../../stage/protocol/summary.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
-import { formatArgument } from '../../shared/format.ts'
 import { hasBuildTools } from '../course-tree/build-tools.ts'
 import { readDecks, resolveDeck, type Deck } from '../start/decks.ts'
 import { findPlan, type PlanLocation } from './find-plan.ts'
@@ -38,7 +37,7 @@ export function resolvePresentation(module: string | undefined, planName: string
   if (location !== undefined && module !== undefined) {
     throw new UsageError(
       `The plan ${location.id} spans the whole course, so it can't be combined with the module "${module}".`,
-      `To use the plan, run: npx peerlab start --plan ${formatArgument(planName!)}`,
+      `Run the command again without "${module}", or without --plan.`,
     )
   }
   // Without the build tools, the whole course is the prebuilt one. A mistake in one deck shouldn't affect another.

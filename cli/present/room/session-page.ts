@@ -36,12 +36,12 @@ export function sessionPage(session: SessionRecord): string {
     <div class="figures">
       ${[
         statTile(session.phones, session.phones === 1 ? 'participant' : 'participants'),
-        statTile(session.votes.length, session.votes.length === 1 ? 'vote' : 'votes'),
+        statTile(session.votes.length, session.votes.length === 1 ? 'poll' : 'polls'),
         statTile(session.questions.length, session.questions.length === 1 ? 'question' : 'questions'),
         statTile(session.slides.length, session.slides.length === 1 ? 'slide shown' : 'slides shown'),
       ]}
     </div>
-    <h2>Votes</h2>
+    <h2>Polls</h2>
     ${session.votes.length === 0 ? html`<p>No votes were cast.</p>` : session.votes.map(voteSection)}
     <h2>Questions</h2>
     ${

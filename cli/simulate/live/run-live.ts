@@ -1,7 +1,7 @@
 import { ProtocolError, type RunSpec } from '@peerlab/engine'
 import type { Context } from '../../shared/context.ts'
 import { CliError, ExecutionError, exitCodes, UsageError } from '../../shared/failure.ts'
-import { formatCount, formatMillis, formatNumber } from '../../shared/format.ts'
+import { endSentence, formatCount, formatMillis, formatNumber } from '../../shared/format.ts'
 import { Progress } from '../run/progress.ts'
 import { resolveLab } from '../run/resolve-lab.ts'
 import { locateError } from '../../shared/locate-error.ts'
@@ -131,11 +131,11 @@ function toUserError(error: unknown, spec: RunSpec): unknown {
   const simulatorCommand = `npx peerlab run ${custom?.name ?? spec.scenario} --seed ${spec.seed}`
   if (error instanceof ProtocolError) {
     // The error class is an engine detail, and the message already includes the original error.
-    const message = error.message.replace('SubjectError: ', '').replace(/\.$/, '')
+    const message = error.message.replace('SubjectError: ', '')
     const location = custom && locateError(error.cause, custom.files)
     const lab = spec.lab === undefined ? '' : ` --lab ${spec.lab}`
     return new ExecutionError(
-      `${message}.`,
+      endSentence(message),
       `${location === undefined ? '' : `${location}\n`}To see whether this also happens in the simulator, run: ${simulatorCommand}${lab}`,
       error,
     )

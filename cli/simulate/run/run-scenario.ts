@@ -11,7 +11,7 @@ import {
 import { SubjectError } from '@peerlab/engine/judging'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, exitCodes, CliError, UsageError } from '../../shared/failure.ts'
-import { excerpt, formatMillis, formatNumber } from '../../shared/format.ts'
+import { endSentence, excerpt, formatMillis, formatNumber } from '../../shared/format.ts'
 import { compareRuns, type Comparison, type RunDifference, type RunFactory } from './compare-runs.ts'
 import { finishRun, type TimedRunResult } from './run-result.ts'
 import { LabConsole } from './lab-console.ts'
@@ -211,9 +211,9 @@ export function toUserError(error: unknown, { scenario, lab, actions = [] }: Run
   const custom = customScenario(scenario)
   if (error instanceof ProtocolError) {
     // The error class is an engine detail, and the message already includes the original error.
-    const message = error.message.replace('SubjectError: ', '').replace(/\.$/, '')
+    const message = error.message.replace('SubjectError: ', '')
     const location = (custom && locateError(error.cause, custom.files)) ?? describeErrorLocation(error.cause, lab)
-    return new ExecutionError(`${message}.`, location, error)
+    return new ExecutionError(endSentence(message), location, error)
   }
   if (custom !== undefined && !(error instanceof CliError)) {
     const message = error instanceof Error ? error.message : String(error)

@@ -6,6 +6,7 @@ import { bundleCode, bundleScenario, ScenarioFileError } from '../../../compiler
 import { scenarioIn } from '../../../compiler/scenarios/scenario-in.ts'
 import { checkFile, readText } from '../../../shared/read-text.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
+import { endSentence } from '../../shared/format.ts'
 import { writeTempModule } from '../../shared/temp-module.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { moduleScenario } from '../../grading/lab/module-scenario.ts'
@@ -101,7 +102,7 @@ async function loadScenario(file: string): Promise<CustomScenario> {
     const line = error instanceof ScenarioProblem ? findKeyLine(readText(file), error.path) : undefined
     const location = line === undefined ? file : `${file}:${line}`
     throw new ExecutionError(
-      `${location}: ${error.message}.`,
+      `${location}: ${endSentence(error.message)}`,
       'To see a complete scenario, run: npx peerlab scenarios gossip',
       error,
     )

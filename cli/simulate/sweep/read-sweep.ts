@@ -3,6 +3,7 @@ import { isLink, scenarios } from '@peerlab/engine'
 import { parseCount } from '../../shared/batch/parse-count.ts'
 import { parseShard, sizeOfShard, type Shard } from '../../shared/batch/shard.ts'
 import { UsageError } from '../../shared/failure.ts'
+import { endSentence } from '../../shared/format.ts'
 import { readTopology } from '../run/topology/read-topology.ts'
 import { requireScenario } from '../scenarios/find-scenario.ts'
 import { maxCustomScenarioEvents, customScenario } from '../scenarios/custom-scenario.ts'
@@ -91,7 +92,7 @@ function validatePoints(plan: SweepPlan): void {
       if (!(error instanceof RangeError)) throw error
       const values = plan.spec.axes.map(({ name }) => `${name}=${formatValue(parameters[name]!)}`).join(' ')
       throw new UsageError(
-        `Scenario "${plan.scenario.id}" can't run with ${values === '' ? 'its defaults' : values}: ${error.message}.`,
+        `Scenario "${plan.scenario.id}" can't run with ${values === '' ? 'its defaults' : values}: ${endSentence(error.message)}`,
         'Change the --set values, or run a separate sweep for each compatible group of values.',
         error,
       )
