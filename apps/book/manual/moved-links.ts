@@ -88,6 +88,7 @@ export const movedLinks: Readonly<Record<string, MovedAnchors>> = {
     'add-a-deck': 'house-style/#decks',
     'add-a-lab': 'house-style/#add-a-lab',
   },
+  'files/course-labs-revisions-md/': { 'after-release-7': 'files/course-labs-revisions-md/#release-8' },
   'files/engine-readme-md/': {
     'query-a-test-run': 'files/engine-judging-readme-md/#query-a-test-run',
     'how-a-run-works': 'files/engine-reference-md/#how-a-run-works',
