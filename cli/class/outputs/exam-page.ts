@@ -8,7 +8,7 @@ import { maxWhyPoints, questionsPerSheet } from '../exam/sheet.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { findBreakdown, type ExamScore, type GradedAnswer, type ScoredAssignment } from '../term/scored-assignment.ts'
 import { classPageStyle } from './class-page-style.ts'
-import { htmlPage } from './html-page.ts'
+import { htmlPage, numberHeaders, tablePanel } from './html-page.ts'
 import { questionStatistics } from './item-analysis.ts'
 
 const kindNames: { readonly [kind in GradedAnswer['kind']]: string } = {
@@ -23,6 +23,8 @@ export function renderExamPage(exam: ScoredAssignment, grades: readonly StudentG
     ? 'The exam is released, so each student’s report has their own answers and keys.'
     : 'Students’ reports have only their totals. To show them their answers and keys, add “released: true” to the exam.'
   const isOutdated = exam.scores?.some(({ breakdown, isAbsent }) => breakdown === undefined && isAbsent !== true)
+  const questions = Array.from({ length: questionsPerSheet }, (_, i) => html`<th class="answer">${i + 1}</th>`)
+  const rows = grades.map((grade) => studentRow(exam, grade))
   const content = html`<h1>${name}: answers and keys</h1>
     <p class="soft">For the instructor only. ${release}</p>
     <nav><a href="../index.html">Class summary</a><a href="gradebook.csv">This page’s data as CSV</a></nav>
@@ -30,17 +32,7 @@ export function renderExamPage(exam: ScoredAssignment, grades: readonly StudentG
     ${statisticsSection(exam.scores?.flatMap(({ breakdown }) => breakdown ?? []) ?? [])}
     <h2>Answers</h2>
     <p class="soft">Each right answer earns 1 point. A student’s ID links to their key, with the runs behind it.</p>
-    <div class="panel wide" tabindex="0">
-      <table class="grades answers">
-        <tr>
-          <th>student</th>
-          <th class="number">score</th>
-          ${Array.from({ length: questionsPerSheet }, (_, i) => html`<th class="answer">${i + 1}</th>`)}
-          <th class="number">why</th>
-        </tr>
-        ${grades.map((grade) => studentRow(exam, grade))}
-      </table>
-    </div>`
+    ${tablePanel(['student', ...numberHeaders('score'), ...questions, ...numberHeaders('why')], rows, 'grades answers')}`
   return htmlPage(`Answers to ${name}`, classPageStyle, content)
 }
 
@@ -64,17 +56,7 @@ function statisticsSection(scores: readonly ExamScore[]): Markup {
       Every sheet is different, so questions are grouped by kind. Discrimination is the correlation between a right
       answer and the number of other right answers on the same sheet. It’s unreliable with fewer than about 30 students.
     </p>
-    <div class="panel wide" tabindex="0">
-      <table class="grades kinds">
-        <tr>
-          <th>kind</th>
-          <th>right</th>
-          <th class="number">blank</th>
-          <th class="number">discrimination</th>
-        </tr>
-        ${rows}
-      </table>
-    </div>
+    ${tablePanel(['kind', 'right', ...numberHeaders('blank', 'discrimination')], rows, 'grades kinds')}
     ${why.length === 0 ? null : html`<p>${whyText}</p>`}`
 }
 

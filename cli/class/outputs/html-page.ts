@@ -26,3 +26,20 @@ ${content}
 `
   return beforeStyle.text + style + afterStyle.text
 }
+
+/** A table that scrolls sideways on a narrow screen, also with the keyboard. */
+export function tablePanel(headers: readonly (string | Markup)[], rows: readonly Markup[], className = ''): Markup {
+  const cells = headers.map((header) => (typeof header === 'string' ? html`<th>${header}</th>` : header))
+  return html`<div class="panel wide" tabindex="0">
+    <table class="${className}">
+      <tr>
+        ${cells}
+      </tr>
+      ${rows}
+    </table>
+  </div>`
+}
+
+export function numberHeaders(...names: readonly string[]): Markup[] {
+  return names.map((name) => html`<th class="number">${name}</th>`)
+}

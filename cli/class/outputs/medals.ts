@@ -2,6 +2,7 @@ import { medals } from '../../../course/labs/challenges.ts'
 import { html, type Markup } from '../../../shared/html.ts'
 import type { ChallengeResult } from '../../grading/report.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
+import { tablePanel } from './html-page.ts'
 
 /** Returns the IDs of the challenges that at least one student attempted, in course order. */
 export function attemptedChallenges(grades: readonly StudentGrade[]): string[] {
@@ -22,21 +23,12 @@ export function medalsSection(grades: readonly StudentGrade[]): Markup | null {
     const ids = grades.filter((grade) => medalFor(grade, challenge) === medal).map(({ student }) => student.id)
     return html`<td>${ids.join(', ') || '–'}</td>`
   }
+  const row = (id: string): Markup =>
+    html`<tr>
+      <td>${id}</td>
+      ${columns.map((medal) => cell(id, medal))}
+    </tr>`
   return html`<h2 id="medals">Challenge medals</h2>
     <p class="soft">Medals don’t affect scores.</p>
-    <div class="panel wide" tabindex="0">
-      <table>
-        <tr>
-          <th>challenge</th>
-          ${columns.map((medal) => html`<th>${medal}</th>`)}
-        </tr>
-        ${challenges.map(
-          (id) =>
-            html`<tr>
-              <td>${id}</td>
-              ${columns.map((medal) => cell(id, medal))}
-            </tr>`,
-        )}
-      </table>
-    </div>`
+    ${tablePanel(['challenge', ...columns], challenges.map(row))}`
 }

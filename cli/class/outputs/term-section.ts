@@ -18,6 +18,7 @@ import { studentFileName } from './file-names.ts'
 import { labeledRemarks } from './term-gradebook.ts'
 import { examPaths } from '../exam/exam-paths.ts'
 import { minReportedHintShare } from '../similarity/provided-code.ts'
+import { numberHeaders, tablePanel } from './html-page.ts'
 
 export function formatAssignmentGrade({ status, percent, isDropped }: AssignmentGrade): string {
   if (status === 'excused') return 'excused'
@@ -42,18 +43,10 @@ export function assignmentsSection(term: TermResults, preparedExams: readonly st
       ${numberCells([weight, `${percentages.length} of ${students.length}`, lateCount, average(median), average(mean)])}
     </tr>`
   })
+  const headers = ['assignment', `due (${timeZone})`, ...numberHeaders('weight', 'graded', 'late', 'median', 'mean')]
   return html`<h2 id="assignments">Assignments</h2>
     <p class="soft">The averages include late penalties, and count a missing lab as 0.</p>
-    <div class="panel wide" tabindex="0">
-      <table class="grades">
-        <tr>
-          <th>assignment</th>
-          <th>due (${timeZone})</th>
-          ${numberHeaders(['weight', 'graded', 'late', 'median', 'mean'])}
-        </tr>
-        ${rows}
-      </table>
-    </div>
+    ${tablePanel(headers, rows, 'grades')}
     ${describeRules(term.rules).map((line) => html`<p class="soft">${line}.</p>`)}`
 }
 
@@ -89,33 +82,17 @@ export function studentsSection(
       Grades include late penalties. “Reference similarity” is the share of a student’s code that also appears in the
       reference solution or in one of the engine’s protocols. Keep in mind that students can read the engine’s source.
     </p>
-    ${lettersTable(term)}
-    <div class="panel wide" tabindex="0">
-      <table class="grades">
-        <tr>
-          <th>student</th>
-          ${numberHeaders(headers)}
-        </tr>
-        ${rows}
-      </table>
-    </div>`
+    ${lettersTable(term)} ${tablePanel(['student', ...numberHeaders(...headers)], rows, 'grades')}`
 }
 
 function lettersTable(term: TermResults): Markup | null {
   const counts = countLetters(term)
   if (counts.length === 0) return null
-  return html`<div class="panel wide" tabindex="0">
-    <table class="grades">
-      <tr>
-        <th>letter</th>
-        ${numberHeaders(counts.map(([letter]) => letter))}
-      </tr>
-      <tr>
-        <td>students</td>
-        ${numberCells(counts.map(([, count]) => count))}
-      </tr>
-    </table>
-  </div>`
+  const row = html`<tr>
+    <td>students</td>
+    ${numberCells(counts.map(([, count]) => count))}
+  </tr>`
+  return tablePanel(['letter', ...numberHeaders(...counts.map(([letter]) => letter))], [row], 'grades')
 }
 
 function describeLateDays(own: TermGrade): string[] {
@@ -139,10 +116,6 @@ function describeSimilarity({ sources }: StudentGrade, similarities: readonly La
 
 function formatPoints({ score, max }: StudentGrade): string {
   return score === null ? '–' : `${roundToHundredths(score)} of ${max}`
-}
-
-function numberHeaders(names: readonly string[]): Markup[] {
-  return names.map((name) => html`<th class="number">${name}</th>`)
 }
 
 function numberCells(values: readonly (string | number)[]): Markup[] {

@@ -6,6 +6,7 @@ import type { StoredTerm } from '../term/assignment.ts'
 import type { FinalGrades } from '../term/final-grades.ts'
 import { gradeTermAsOne } from '../term/scored-grades.ts'
 import { findLabRoute, findReturnRoute, type ReturnRoute } from './return-paths.ts'
+import { tablePanel } from './html-page.ts'
 
 export interface Upload {
   readonly title: string
@@ -45,17 +46,7 @@ export function uploadsSection(uploads: readonly Upload[]): Markup | null {
     </tr>`
   })
   return html`<h2 id="files">Files</h2>
-    <div class="panel wide" tabindex="0">
-      <table class="grades uploads">
-        <tr>
-          <th>assignment</th>
-          <th>for you</th>
-          <th>to import</th>
-          <th>for students</th>
-        </tr>
-        ${rows}
-      </table>
-    </div>`
+    ${tablePanel(['assignment', 'for you', 'to import', 'for students'], rows, 'grades uploads')}`
 }
 
 function link(path: string): Markup {

@@ -1,8 +1,8 @@
-import { escapeMarkup } from '../../../../shared/escape-markup.ts'
 import { html, type Markup } from '../../../../shared/html.ts'
 import { safeLine } from '../../../../shared/safe-text.ts'
 import { displayName } from '../../roster/student.ts'
 import type { Sheet } from '../sheet.ts'
+import { htmlPage } from '../../outputs/html-page.ts'
 
 /** The layout fits both A4 and US Letter paper, and doesn't depend on color or on printed backgrounds. */
 const style = `
@@ -57,22 +57,7 @@ code { font: 7.5pt/1.25 'Atkinson Hyperlegible Mono', Consolas, 'Liberation Mono
 `
 
 export function printablePage(title: string, sections: readonly Markup[]): string {
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>${escapeMarkup(title)}</title>
-<style>${style}</style>
-</head>
-<body>
-<main>
-${sections.map(({ text }) => text).join('\n')}
-</main>
-</body>
-</html>
-`
+  return htmlPage(title, style, html`${sections}`)
 }
 
 /** Browsers repeat a table's header on every printed page, so each page names its student. */
