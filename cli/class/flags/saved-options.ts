@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gradeOptionList, toFlag, type GradingRequest, type OptionName, type SavedOptions } from '../grade-options.ts'
 import { inputRequiredError } from '../../shared/failure.ts'
@@ -43,9 +44,11 @@ export function withSavedOptions(
   const omitted = criticalOptions.filter((name) => cliOptions[name] === undefined && before[name] !== undefined)
   const unconfirmed = isSameDownload ? omitted.filter((name) => before[name] === '') : omitted
   if (unconfirmed.length > 0 && cliOptions.anyway !== true) {
-    const values = unconfirmed.map((name) => `--${name} ${before[name] || '<file>'}`)
+    const lost = unconfirmed.filter((name) => (name === 'key' || name === 'roster') && !existsSync(before[name]!))
+    const values = unconfirmed.map((name) => `--${name} ${lost.includes(name) ? '<file>' : before[name]}`)
+    const change = lost.length > 0 ? 'but a file or the results have moved since' : 'but for a different download'
     throw inputRequiredError(
-      `The previous run in ${cliOptions.out} used ${values.join(' ')}, ${isSameDownload ? "which Peerlab can't restore" : 'but for a different download'}.`,
+      `The previous run in ${cliOptions.out} used ${values.join(' ')}, ${isSameDownload ? "which Peerlab can't restore" : change}.`,
       `Repeat ${unconfirmed.length === 1 ? 'that option, or clear it' : 'those options, or clear them'} ` +
         `with ${unconfirmed.map((name) => `--${name} none`).join(' ')}.`,
     )

@@ -7,7 +7,7 @@ import type { LabReport } from '../../grading/report.ts'
 import { UsageError } from '../../shared/failure.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { StoredTerm } from '../term/assignment.ts'
-import { decodePaths, pathEncoder } from './stored-paths.ts'
+import { decodePaths, pathEncoder, recordLocation } from './stored-paths.ts'
 
 /** Grading results by the digest of their inputs. */
 export type Results = ReadonlyMap<string, LabReport>
@@ -180,6 +180,7 @@ export class ClassState {
   }
 
   #setRecords(term: StoredTerm): void {
+    recordLocation(this.#directory)
     const replacer = inStrings(pathEncoder(term, this.#directory))
     const replace = this.#database.prepare('INSERT OR REPLACE INTO records VALUES (?, ?)')
     for (const name of ['settings', 'assignments', 'manualGrades', 'history'] as const)

@@ -2,7 +2,9 @@
  * The database holds no absolute path, so that a class can move. It stores each one relative to the results directory,
  * between two NUL characters, which lets us find it again in a sentence. Two NULs in a row stand for one.
  */
-import { isAbsolute, relative, resolve } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { isAbsolute, join, relative, resolve } from 'node:path'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
 import type { StoredTerm } from '../term/assignment.ts'
 
 /** Returns a function that converts the class's paths wherever they occur in a text. */
@@ -19,9 +21,29 @@ export function pathEncoder({ settings, uploads }: StoredTerm, directory: string
 }
 
 export function decodePaths(text: string, directory: string): string {
-  const decode = (path: string): string => (path === '' ? '\0' : resolve(directory, path))
+  const decode = (path: string): string => (path === '' ? '\0' : locate(path, directory))
   return text
     .split('\0')
     .map((part, i) => (i % 2 === 0 ? part : decode(part)))
     .join('')
+}
+
+/** Lists where a results directory has been, latest first, so that we can find the files that didn't move with it. */
+const locationsFile = 'class.sqlite.locations'
+
+export function recordLocation(directory: string): void {
+  const known = readLocations(directory)
+  if (known[0] !== directory) writeAtomically(join(directory, locationsFile), [directory, ...known].join('\n'))
+}
+
+function readLocations(directory: string): string[] {
+  const file = join(directory, locationsFile)
+  return existsSync(file) ? readFileSync(file, 'utf8').split('\n') : []
+}
+
+/** If a former location still has results, the files around it are theirs, so a copy never uses the original's. */
+function locate(path: string, directory: string): string {
+  const vacated = readLocations(directory).filter((each) => !existsSync(join(each, locationsFile)))
+  const candidates = [directory, ...vacated].map((each) => resolve(each, path))
+  return candidates.find((each) => existsSync(each)) ?? candidates[0]!
 }

@@ -75,7 +75,7 @@ function answers(instructor: Instructor, exam: string, rows: [id: string, right:
 /** Lists the files in a directory and its subdirectories, except for the database. */
 function listFiles(instructor: Instructor, directory: string): string[] {
   return readdirSync(instructor.path(directory), { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(?!sqlite)/.test(name))
+    .filter((name) => name.includes('.') && !name.startsWith('class.sqlite'))
     .map((name) => `${directory}/${name.replaceAll('\\', '/')}`)
     .sort()
 }

@@ -1,4 +1,4 @@
-import { resolve } from 'node:path'
+import { relative, resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { optionsToSave, withSavedOptions } from '../../../../cli/class/flags/saved-options.ts'
 import { errorTextOf } from '../../support/class-data.ts'
@@ -16,12 +16,12 @@ function after(saved) {
 it('saved options are restored unless replaced or cleared, and dropping an option also drops those that depend on it', () => {
   const ofRoster = { roster: resolve('a.csv'), columns: 'id=No', encoding: 'latin1', dateOrder: 'day-first' }
   const ofLate = { late: '10%/day', lateMax: '50%' }
-  const others = { key: resolve('key'), labs: 'gossip', timeZone: 'UTC', due: '2026-11-30' }
+  const others = { key: import.meta.filename, labs: 'gossip', timeZone: 'UTC', due: '2026-11-30' }
   const all = { ...ofRoster, ...ofLate, ...others }
   const savedOptions = optionsToSave({
     submissions: 'all',
     ...all,
-    key: 'key',
+    key: relative('.', import.meta.filename),
     roster: 'a.csv',
     jobs: '2',
     anyway: true,
