@@ -1,5 +1,6 @@
 import { CompilerUnavailable } from '../grading/lab-program.ts'
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { BatchProgress } from '../shared/batch/progress.ts'
 import { isInShard } from '../shared/batch/shard.ts'
 import { exitCodeOf, type StopSignals, type StopReason } from '../shared/batch/stop-signals.ts'
@@ -43,7 +44,7 @@ export async function gradeClass(
   const names = new Set(settings.submissions.filter((_, i) => isInShard(plan.shard, i)))
   const questionOptions = { folder: plan.out, anyway: settings.anyway === true, term }
   checkShard(plan)
-  for (const line of plan.summary) (plan.dryRun ? context.out : context.err).line(line)
+  for (const line of summaryToPrint(plan)) (plan.dryRun ? context.out : context.err).line(line)
   if (plan.dryRun) for (const line of describeSchedule(term)) context.out.line(line)
   if (plan.warning !== undefined) throw plan.warning
   // A dry run has no points, so there's nothing to review yet.
@@ -65,9 +66,10 @@ export async function gradeClass(
     const replaceLabs = (): readonly string[] => (plan.replaceGrades ? listUploaded(term) : [])
     const published = isComplete ? writeOutputs(state, plan.out, { replaceLabs }) : undefined
     for (const line of published?.notes ?? []) context.out.line(line)
-    if (published?.term.hasTermGrade)
-      for (const line of describeResults(published.term, settings.asOf)) context.out.line(line)
-    for (const line of examNotes) context.out.line(line)
+    const results = published?.term.hasTermGrade ? describeResults(published.term, settings.asOf) : []
+    // A run that fails has to say why, even if the last one did.
+    const isRepeat = settings.hasTermGrade && published?.isUnchanged && !process.exitCode
+    for (const line of isRepeat ? ['No grades have changed.'] : [...results, ...examNotes]) context.out.line(line)
     report(context, plan, outcome, labSubmissions.length)
     if (plan.oralExams && outcome.stoppedBy === undefined) {
       await prepareClassExams(context, plan, state, { stop, final: published })
@@ -78,6 +80,15 @@ export async function gradeClass(
   } finally {
     close()
   }
+}
+
+/** A term's summary grows with every assignment, so we don't repeat it for the same work. */
+function summaryToPrint({ summary, earlier, term, labSubmissions, dryRun, warning }: GradingPlan): readonly string[] {
+  if (dryRun || warning || !term.settings.hasTermGrade) return summary
+  const known = new Set(earlier?.labSubmissions.map(({ digest }) => digest))
+  const hasNewWork = labSubmissions.some(({ digest }) => !known.has(digest))
+  if (hasNewWork || summary.length === 0 || !isDeepStrictEqual(summary, earlier?.settings.summary)) return summary
+  return ['The notes on your files are the same as in the last run. To see them, add --dry-run.']
 }
 
 /** A shard discards other shards' work, so it must not write to another shard's directory. */

@@ -10,7 +10,7 @@ import { renderSummaryAndExams } from './outputs/render-pages.ts'
 import { renderReports } from './outputs/render-reports.ts'
 import { letterGradeName, termGradeName } from './roster/named-columns.ts'
 import { scoredAssignments, type StoredTerm } from './term/assignment.ts'
-import { finalGrades, type FinalGrades } from './term/final-grades.ts'
+import { exportGrades, finalGrades, type FinalGrades } from './term/final-grades.ts'
 import { reportFinder } from './term/lab-grades.ts'
 import { findDecreases } from './term/term-reviews.ts'
 
@@ -24,6 +24,7 @@ export interface OutputOptions {
 export interface OutputResult extends FinalGrades {
   /** Lines that list the grades that changed, the platform grades that we kept, and the files that were backed up. */
   readonly notes: readonly string[]
+  readonly isUnchanged: boolean
 }
 
 /** Writes the reports, gradebooks, summary page, and prepared oral exams, and records them in the class's history. */
@@ -36,8 +37,11 @@ export function writeOutputs(
   if (stored === undefined) throw new Error(`the class in ${out} must be graded before its outputs can be written`)
   const { history } = stored
   const previous = new Map(history.students)
-  const platform = new PlatformExport(previous, replaceLabs)
-  const final = finalGrades(stored, reportFinder(stored, state), platform)
+  const report = reportFinder(stored, state)
+  const unedited = new PlatformExport(previous, () => listUploaded(stored))
+  exportGrades(stored, report, unedited)
+  const platform = new PlatformExport(previous, replaceLabs, unedited)
+  const final = finalGrades(stored, report, platform)
   const legacyNotes = keepLegacyExams(out)
   const directory = new OwnedFiles(out, history.fileHashes)
   const files = new Map([...renderReports(out, stored, final), ...platform.files])
@@ -62,7 +66,8 @@ export function writeOutputs(
   const inputNotes = inputs.map(
     (path) => `Didn't write ${path}, because your own file is there. Move it, update the class file, and grade again.`,
   )
-  return { ...final, notes: [...changes, ...platform.notes, ...legacyNotes, ...inputNotes, ...directory.notes] }
+  const notes = [...changes, ...platform.notes, ...legacyNotes, ...inputNotes, ...directory.notes]
+  return { ...final, notes, isUnchanged: isDeepStrictEqual(directory.hashes, history.fileHashes) }
 }
 
 /** Returns the names of all the grades that go to the platform. */

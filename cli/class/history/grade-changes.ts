@@ -1,3 +1,4 @@
+import { formatNames } from '../../shared/format-names.ts'
 import { formatNumber } from '../../shared/format.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { isSameScore } from '../grades/points.ts'
@@ -37,20 +38,26 @@ export function gradeChanges(
   grades: readonly GradeRow[],
   ignored: readonly string[] = [],
 ): string[] {
+  const others: string[] = []
   const changes = grades.flatMap((grade) => {
     const before = previous.get(grade.student.id)
     if (before === undefined) return []
     const after = scoresOf(grade)
     const labs = [...new Set([...Object.keys(before.labScores), ...Object.keys(after.labScores)])]
     const changed = labs.filter((lab) => !isUnchanged(scoreIn(before, lab), scoreIn(after, lab)))
-    if (ignored.length > 0 && changed.every((lab) => ignored.includes(lab))) return []
+    if (ignored.length > 0 && changed.every((lab) => ignored.includes(lab))) {
+      if (before.score !== after.score) others.push(displayName(grade.student))
+      return []
+    }
     const changedLabs = changed.map((lab) => `${lab}: ${formatChange(scoreIn(before, lab), scoreIn(after, lab))}`)
     const name = safeLine(displayName(grade.student), 100)
     if (before.score === after.score) return changedLabs.length === 0 ? [] : [`  ${name}, ${changedLabs.join(', ')}`]
     const details = labs.length > 1 && changedLabs.length > 0 ? ` (${changedLabs.join(', ')})` : ''
     return [`  ${name}: ${formatChange(before, after)}${details}`]
   })
-  return changes.length === 0 ? [] : ['Grades that changed:', ...changes]
+  if (changes.length === 0) return []
+  const note = `With the first grades for ${ignored.join(', ')}, the term grade also changed for ${formatNames(others)}.`
+  return ['Grades that changed:', ...changes, ...(others.length === 0 ? [] : [note])]
 }
 
 function formatChange(from: PastScore, to: PastScore): string {

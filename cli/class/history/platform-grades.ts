@@ -8,8 +8,6 @@ import { displayName } from '../roster/student.ts'
 import { nameKey } from '../roster/name-keys.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { entryIn, gradeTargets, type GradeTarget, type PlatformEntry } from '../roster/lab-columns.ts'
-import { letterGradeName } from '../roster/named-columns.ts'
-import { letterFor, type LetterGrade } from '../term/term-rules.ts'
 
 /** The grades and comments that we've exported to the platform for one student. */
 export type ExportRecord = Pick<StudentHistory, 'exported' | 'comments'>
@@ -70,44 +68,15 @@ export function withOurColumns(sheet: ImportSheet, labs: readonly string[], hist
 }
 
 /**
- * Canvas exports a letter as the points that it stands for. This turns them back into the letter, if it's one that we
- * wrote for the student. The platform may still have any of the scales that the class has used.
- */
-export function withOurLetters(
-  sheet: ImportSheet,
-  scales: readonly (readonly LetterGrade[])[],
-  exports: ReadonlyMap<string, ExportRecord>,
-): ImportSheet {
-  const target = gradeTargets(sheet, [letterGradeName])[0]!
-  const { max } = target.column
-  const toLetter = (entry: string, { exported }: ExportRecord = noExports): string => {
-    const points = Number(normalizeGrade(entry))
-    const written = valuesFor(target, exported)
-    if (entry === '' || Number.isNaN(points) || written.includes(normalizeGrade(entry))) return entry
-    // In a column that's worth no points, every letter comes back as 0.
-    if (max === 0 && points === 0) return written[0] ?? entry
-    const percent = roundToHundredths((100 * points) / (max || 100))
-    const letters = scales.map((scale) => letterFor(percent, { letters: scale })!)
-    return written.flatMap((value) => letters.filter((letter) => normalizeGrade(letter) === value))[0] ?? entry
-  }
-  const entries = sheet.entries?.map(([id, cells]) => {
-    const converted = cells.map((cell, i) =>
-      sheet.marks[i] === target.column ? toLetter(cell, exports.get(id)) : cell,
-    )
-    return [id, converted] as const
-  })
-  return { ...sheet, ...(entries && { entries }) }
-}
-
-/**
  * Returns the final grade. If we must keep a different grade on the platform, we convert it to our points and use it
  * instead of our score. A status such as "EX" results in no score. Labs that share a column split its grade in
- * proportion to their maximum points.
+ * proportion to their maximum points. The remarks quote `unedited`, the grade that we'd give without any such edits.
  */
 export function withPlatformGrades(
   sheet: ImportSheet,
   studentGrade: StudentGrade,
   exports?: ExportRecord,
+  unedited = studentGrade,
 ): StudentGrade {
   const cells = gradeCells(sheet, studentGrade, exports).filter(({ isOverridden }) => isOverridden)
   if (cells.length === 0) return studentGrade
@@ -119,7 +88,10 @@ export function withPlatformGrades(
     return entryPoints(cell, max, labsMax)
   })
   const rounded = (score: number | null): number | null => (score === null ? null : roundToHundredths(score))
-  const remarks = cells.map((cell) => `${cell.target.labs.join(', ')}: ${describeOverride(cell)}`)
+  const remarks = cells.map(
+    ({ target, entry, grade }) =>
+      `${target.labs.join(', ')}: ${describeOverride(entry, scaledGrade(target, unedited) ?? grade)}`,
+  )
   return {
     ...studentGrade,
     parts: studentGrade.parts.map((part, i) => ({
@@ -142,7 +114,7 @@ export function entryPoints({ entry, target }: GradeCell, max: number, totalMax 
   return Number.isFinite(points) ? points : null
 }
 
-export function describeOverride({ entry, grade }: GradeCell): string {
+export function describeOverride(entry: string, grade: GradeCell['grade']): string {
   return `the grade on the platform, "${safeLine(entry, 60)}", counts instead of Peerlab's ${formatGrade(grade!)}`
 }
 
@@ -203,26 +175,25 @@ export function allowReplacing(
  * Lists the grades on the platform that importing our file will change, and the differing grades that we keep.
  *
  * @param advice how to replace a grade that we keep
+ * @param unedited the grades that `--replace-grades` would write
  */
 export function platformChanges(
   sheet: ImportSheet,
   grades: readonly StudentGrade[],
   exports: ReadonlyMap<string, ExportRecord>,
-  { file, advice }: { readonly file: string; readonly advice: string },
+  { file, advice, unedited }: { readonly file: string; readonly advice: string; readonly unedited: typeof grades },
 ): string[] {
-  const cells = grades.flatMap((studentGrade) =>
+  const labeledCells = (studentGrade: StudentGrade): (GradeCell & { readonly label: string })[] =>
     gradeCells(sheet, studentGrade, exports.get(studentGrade.student.id)).map((cell, _, all) => {
+      const name = safeLine(displayName(studentGrade.student), 100)
       const labs = all.length === 1 ? '' : `, ${cell.target.labs.join(' and ')}`
-      return {
-        ...cell,
-        label: `  ${safeLine(displayName(studentGrade.student), 100)}${labs}: ${safeLine(normalizeGrade(cell.entry), 60)}`,
-      }
-    }),
-  )
+      return { ...cell, label: `  ${name}${labs}: ${safeLine(normalizeGrade(cell.entry), 60)}` }
+    })
+  const cells = grades.flatMap(labeledCells)
   const changed = cells.filter(
     ({ isWritten, entry, grade }) => isWritten && !isEmpty(entry) && normalizeGrade(entry) !== normalizeGrade(grade),
   )
-  const kept = cells.filter(({ isOverridden }) => isOverridden)
+  const kept = unedited.flatMap(labeledCells).filter(({ isOverridden }) => isOverridden)
   return [
     ...(changed.length === 0 ? [] : [`Importing ${file} will change these grades on the platform:`]),
     ...changed.map(({ label, grade }) => `${label} → ${formatGrade(grade!)}`),
@@ -273,7 +244,7 @@ function matchesTarget({ column, labs }: GradeTarget, record: ExportedGrades): b
   return record.column === column.name || record.labs.some((lab) => labs.includes(lab))
 }
 
-function valuesFor(target: GradeTarget, exported: ExportRecord['exported']): string[] {
+export function valuesFor(target: GradeTarget, exported: ExportRecord['exported']): string[] {
   return exported.filter((record) => matchesTarget(target, record)).flatMap(({ values }) => values)
 }
 

@@ -1,5 +1,4 @@
 import { mean, median } from '@peerlab/engine/measures'
-import type { LabReport } from '../../grading/report.ts'
 import type { TermResults } from '../term/term-results.ts'
 import { histogram } from './histogram.ts'
 import { html, type Markup } from '../../../shared/html.ts'
@@ -13,9 +12,11 @@ import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 import { examsSection } from '../exam/exam-links.ts'
 import { medalsSection } from './medals.ts'
 import { reviewSection } from './review-list.ts'
-import { htmlPage } from './html-page.ts'
+import { htmlPage, numberHeaders, tablePanel } from './html-page.ts'
 import { assignmentsSection, studentsSection } from './term-section.ts'
 import { uploadsSection, type Upload } from './uploads-section.ts'
+import { listIsolation } from './student-report.ts'
+import { roundToHundredths } from '../grades/points.ts'
 
 export interface PageData {
   readonly grades: ClassGrades
@@ -75,7 +76,8 @@ export function renderClassPage(data: PageData): string {
 
 function keyStatistics(data: PageData): Markup {
   const { all } = data.grades
-  const submitted = all.filter(hasSubmitted)
+  const submitted = all.filter(({ submission }) => submission !== null).length
+  const manual = all.filter(hasWork).length - submitted
   const pending = all.filter(({ score }) => score === null).length
   const shares = shownFractions(data)
   const statistics: readonly (readonly [string, string | number])[] = data.term.hasTermGrade
@@ -90,10 +92,11 @@ function keyStatistics(data: PageData): Markup {
       ]
     : [
         ['students', all.length],
-        ['submitted', submitted.length],
+        ['submitted', submitted],
+        ...(manual === 0 ? [] : [['with only a manual grade', manual] as const]),
         ...(pending === 0 ? [] : [['not graded yet', pending] as const]),
-        ['median of submitted work', formatAverage(median, shares)],
-        ['mean of submitted work', formatAverage(mean, shares)],
+        ['median of graded work', formatAverage(median, shares)],
+        ['mean of graded work', formatAverage(mean, shares)],
         ['mean, counting missing work as 0', formatAverage(mean, scoreFractions(all))],
       ]
   return html`<div class="figures">
@@ -101,14 +104,14 @@ function keyStatistics(data: PageData): Markup {
   </div>`
 }
 
-/** Returns the weighted grades if a class file declares weights, or else the scores of submitted work, from 0 to 1. */
+/** Returns the weighted grades if a class file declares weights, or else the scores of graded work, from 0 to 1. */
 function shownFractions({ grades, term }: PageData): number[] {
-  if (!term.hasTermGrade) return scoreFractions(grades.all.filter(hasSubmitted))
+  if (!term.hasTermGrade) return scoreFractions(grades.all.filter(hasWork))
   return term.students.flatMap(({ grade }) => (grade === null ? [] : grade / 100))
 }
 
-/** A manual grade counts as a submission, because the instructor has seen the work. */
-function hasSubmitted({ submission, parts }: StudentGrade): boolean {
+/** A manual grade counts too, because the instructor has seen the work. */
+function hasWork({ submission, parts }: StudentGrade): boolean {
   return submission !== null || parts.some(({ byHand }) => byHand !== undefined)
 }
 
@@ -123,11 +126,10 @@ function formatAverage(average: (values: readonly number[]) => number, shares: r
 
 function scores(data: PageData): Markup {
   const { grades, term, settings } = data
-  const missing = grades.all.filter((grade) => !hasSubmitted(grade) && grade.score !== null && settings.labs.length > 0)
+  const missing = grades.all.filter((grade) => !hasWork(grade) && grade.score !== null && settings.labs.length > 0)
   return html`<h2 id="scores">Scores</h2>
     <p class="soft">
-      ${term.hasTermGrade ? 'Weighted grades so far' : 'Scores of the students who submitted work'}, after late
-      penalties.
+      ${term.hasTermGrade ? 'Weighted grades so far' : 'Scores of the students with graded work'}, after late penalties.
     </p>
     <div class="panel">${histogram(shownFractions(data))}</div>
     ${warningList(
@@ -145,6 +147,17 @@ function warningList(title: string, all: readonly string[]): Markup | null {
 }
 
 function tasks(items: readonly ItemStatistics[]): Markup {
+  const row = ({ lab, task, title, graded, passed, share, mean, max, discrimination }: ItemStatistics): Markup =>
+    html`<tr>
+      <td>${lab}</td>
+      <td>${title} <code>${task}</code></td>
+      <td class="bar">
+        <span class="meter"><i style="width:${Math.round(100 * (share ?? 0))}%"></i></span>
+        ${share === null ? 'none' : percent(share)} <span class="soft">${passed} of ${graded}</span>
+      </td>
+      <td class="number">${mean === null ? 'none' : roundToHundredths(mean)} of ${max}</td>
+      <td class="number">${discrimination === null ? 'n/a' : discrimination.toFixed(2)}</td>
+    </tr> `
   return html`<h2 id="tasks">Tasks</h2>
     <p class="soft">
       Discrimination is the correlation between passing a task and the score on the lab’s other tasks (the corrected
@@ -152,81 +165,37 @@ function tasks(items: readonly ItemStatistics[]): Markup {
       review the task. It’s unreliable with fewer than about 30 submissions, and doesn’t apply if all or none of them
       passed.
     </p>
-    <div class="panel wide" tabindex="0">
-      <table>
-        <tr>
-          <th>lab</th>
-          <th>task</th>
-          <th>passed</th>
-          <th class="number">mean</th>
-          <th class="number">discrimination</th>
-        </tr>
-        ${items.map(
-          ({ lab, task, title, graded, passed, share, mean, max, discrimination }) =>
-            html`<tr>
-              <td>${lab}</td>
-              <td>${title} <code>${task}</code></td>
-              <td class="bar">
-                <span class="meter"><i style="width:${Math.round(100 * (share ?? 0))}%"></i></span>
-                ${share === null ? 'none' : percent(share)} <span class="soft">${passed} of ${graded}</span>
-              </td>
-              <td class="number">${mean === null ? 'none' : round(mean)} of ${max}</td>
-              <td class="number">${discrimination === null ? 'n/a' : discrimination.toFixed(2)}</td>
-            </tr> `,
-        )}
-      </table>
-    </div>`
+    ${tablePanel(['lab', 'task', 'passed', ...numberHeaders('mean', 'discrimination')], items.map(row))}`
 }
 
 function failures(groups: readonly FailureGroup[]): Markup {
   const shown = groups.slice(0, maxFailureGroups)
   const omitted = groups.length - shown.length
+  const headers = [...numberHeaders('count'), 'lab, task', 'result', 'reason', 'submissions']
+  const row = ({ lab, task, status, reason, submissions }: FailureGroup): Markup =>
+    html`<tr>
+      <td class="number">${submissions.length}</td>
+      <td>${lab} ${task === null ? 'all tasks' : html`<code>${task}</code>`}</td>
+      <td>${status}</td>
+      <td>${reason}</td>
+      <td>${nameList(submissions, 5)}</td>
+    </tr> `
   return html`<h2 id="failures">Most common failures</h2>
     <p class="soft">Grouped by task and by the check that failed. Each submission counts once.</p>
-    <div class="panel wide" tabindex="0">
-      ${
-        shown.length === 0
-          ? html`No failures.`
-          : html`<table>
-              <tr>
-                <th class="number">count</th>
-                <th>lab, task</th>
-                <th>result</th>
-                <th>reason</th>
-                <th>submissions</th>
-              </tr>
-              ${shown.map(
-                ({ lab, task, status, reason, submissions }) =>
-                  html`<tr>
-                    <td class="number">${submissions.length}</td>
-                    <td>${lab} ${task === null ? 'all tasks' : html`<code>${task}</code>`}</td>
-                    <td>${status}</td>
-                    <td>${reason}</td>
-                    <td>${nameList(submissions, 5)}</td>
-                  </tr> `,
-              )}
-            </table>`
-      }${omitted > 0 ? html`<p class="soft">${omitted} more not shown.</p>` : null}
-    </div>`
+    ${shown.length === 0 ? html`<div class="panel">No failures.</div>` : tablePanel(headers, shown.map(row))}
+    ${omitted > 0 ? html`<p class="soft">${omitted} more not shown.</p>` : null}`
 }
 
 function environmentSection({ rows }: PageData): Markup {
   const reports = rows.flatMap((row) => row.reports)
-  const terms = distinct(reports, ({ terms: { grader, seeds, key } }) => [
-    `Grader version ${grader}, ${seeds} tests${key === undefined ? '' : `, key ${key}`}.`,
-  ])
-  const inForce = distinct(reports, ({ isolation }) => isolation.inForce)
-  const missing = distinct(reports, ({ isolation }) => isolation.missing)
-  const doesNotHold = distinct(reports, ({ isolation }) => isolation.doesNotHold)
+  const terms = reports.map(
+    ({ terms: { grader, seeds, key } }) => `Grader version ${grader}, ${seeds} tests${key ? `, key ${key}` : ''}.`,
+  )
   return html`<h2 id="how">Grading environment</h2>
     <div class="panel">
-      ${terms.map((text) => html`<p>${text}</p>`)}
-      ${list('Active sandbox protections', inForce)}${list('Unavailable on this system', missing)}${list('Not protected against', doesNotHold)}
+      ${[...new Set(terms)].sort().map((text) => html`<p>${text}</p>`)}
+      ${listIsolation(reports).map(([title, texts]) => list(title, texts.sort())!)}
     </div>`
-}
-
-function distinct(reports: readonly LabReport[], pick: (report: LabReport) => readonly string[]): string[] {
-  return [...new Set(reports.flatMap(pick))].sort()
 }
 
 function list(title: string, texts: readonly string[]): Markup | null {
@@ -244,8 +213,4 @@ function nameList(all: readonly string[], limit = 200): Markup {
 
 function percent(share: number): string {
   return `${Math.round(share * 100)}%`
-}
-
-function round(value: number): number {
-  return Math.round(value * 100) / 100
 }

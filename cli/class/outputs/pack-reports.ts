@@ -1,3 +1,4 @@
+import { markdown, plainText, type TextFormat } from '../../shared/text-formats.ts'
 import { textFile, type PackageFiles } from '../platforms/package-files.ts'
 import { createZip } from '../platforms/write-package.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
@@ -7,31 +8,29 @@ import { studentFileName } from './file-names.ts'
 /** The start of each student's paths in a feedback archive, by their ID. */
 export type ReturnPaths = readonly (readonly [student: string, prefix: string])[]
 
+export interface Report {
+  readonly html: string
+  readonly text: (format: TextFormat) => string
+}
+
 /**
  * Builds the feedback archive. Moodle, Canvas, and Brightspace decide who receives a file by its path, and a student
  * who has no such path gets a directory named after their ID. Students with no graded work get no report.
- *
- * @param render Returns a student's report in each format, keyed by file extension.
  */
-export function packReports(
-  grades: readonly StudentGrade[],
-  render: (grade: StudentGrade) => Readonly<Record<string, string>>,
-  returns: ReturnPaths,
-): Uint8Array {
+export function packReports(reports: ReadonlyMap<StudentGrade, Report>, returns: ReturnPaths): Uint8Array {
   const prefixes = new Map(returns)
   const byPrefix = Map.groupBy(
-    grades.filter(hasReport),
+    [...reports.keys()].filter(hasReport),
     ({ student: { id } }) => prefixes.get(id) ?? `${studentFileName(id)}/`,
   )
   const files: PackageFiles = new Map()
   for (const [prefix, recipients] of byPrefix) {
     for (const grade of recipients) {
-      const name = recipients.length === 1 ? 'report' : studentFileName(grade.student.id)
-      for (const [extension, text] of Object.entries(render(grade))) {
-        const path = `${prefix}${name}.${extension}`
-        // Canvas renames each file after the submission, as in gossip.ts, and only Markdown is readable under that name.
-        if (extension === 'md' || !isCanvasName(path)) files.set(path, textFile(text))
-      }
+      const stem = prefix + (recipients.length === 1 ? 'report' : studentFileName(grade.student.id))
+      const { html, text } = reports.get(grade)!
+      // Canvas renames each file after the submission, as in gossip.ts, so nothing would render its markup.
+      const formats = isCanvasName(`${stem}.txt`) ? { txt: text(plainText) } : { html, md: text(markdown) }
+      for (const [extension, content] of Object.entries(formats)) files.set(`${stem}.${extension}`, textFile(content))
     }
   }
   return createZip(files)

@@ -11,11 +11,11 @@ import {
   leftoverGrades,
   platformChanges,
   recordExport,
-  withOurLetters,
   withPlatformGrades,
   type ExportRecord,
   type UploadedGrade,
 } from '../history/platform-grades.ts'
+import { withOurLetters } from '../history/platform-letters.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { columnTitle, letterGradeName } from '../roster/named-columns.ts'
 import { formatOf } from '../roster/platform-sheets.ts'
@@ -54,15 +54,20 @@ export class PlatformExport {
   /** Lines that list the platform's grades that an import will change, and those that we keep. */
   readonly notes: string[] = []
   readonly uncounted: UncountedEntry[] = []
+  /** The grades behind each file, by its title. */
+  readonly grades = new Map<string | undefined, readonly UploadedGrade[]>()
   /** The records as the last run left them. */
   readonly #earlier: ReadonlyMap<string, ExportRecord>
   readonly #records: Map<string, ExportRecord>
   readonly #replaceLabs: ReplaceLabs
+  readonly #unedited: PlatformExport
 
-  constructor(records: ReadonlyMap<string, ExportRecord>, replaceLabs: ReplaceLabs = () => []) {
+  /** @param unedited the same export with every edit replaced, in which late days and term grades can differ */
+  constructor(records: ReadonlyMap<string, ExportRecord>, replaceLabs?: ReplaceLabs, unedited?: PlatformExport) {
+    this.#unedited = unedited ?? this
     this.#earlier = records
     this.#records = new Map(records)
-    this.#replaceLabs = replaceLabs
+    this.#replaceLabs = replaceLabs ?? (() => [])
   }
 
   record(studentId: string): ExportRecord {
@@ -85,7 +90,10 @@ export class PlatformExport {
     if (!takesPoints(sheet)) return grades
     const uploaded = grades.all.map((grade) => (excused.includes(grade.student.id) ? withoutUpload(grade) : grade))
     const records = this.#write(sheet, uploaded, { directory: assignment, title: assignment })
-    const all = grades.all.map((grade) => withPlatformGrades(sheet, grade, records.get(grade.student.id)))
+    const unedited = this.#unedited.grades.get(assignment)!
+    const all = grades.all.map((grade, i) =>
+      withPlatformGrades(sheet, grade, records.get(grade.student.id), unedited[i]),
+    )
     // Changing a grade on the platform settles its review, just as `class set` does.
     const reviews = grades.reviews.filter(({ student, lab, grade }) => {
       const { parts } = all.find((each) => each.student.id === student.id)!
@@ -116,7 +124,10 @@ export class PlatformExport {
       const cell = gradeCells(sheet, grade, record)[0]!
       const contradictsAbsence = grade.score !== null && cell.grade === undefined && cell.entry !== ''
       if (cell.isOverridden && record.exported.length > 0) {
-        edits.set(id, { score: entryPoints(cell, assignment.max), remarks: [...grade.remarks, describeOverride(cell)] })
+        edits.set(id, {
+          score: entryPoints(cell, assignment.max),
+          remarks: [...grade.remarks, describeOverride(cell.entry, cell.grade)],
+        })
       } else if (cell.isOverridden || contradictsAbsence) {
         this.uncounted.push({ student: id, assignment: name, entry: cell.entry })
       }
@@ -139,7 +150,8 @@ export class PlatformExport {
       return hasStatus ? withoutUpload(grade) : { ...grade, letter: term.students[i]!.letter ?? undefined }
     })
     const lettersSheet = withOurLetters(sheet, [...scales, term.rules.letters], this.#records)
-    const fix = "If you didn't enter one, it may be an earlier release's letter: clear it, and export the roster again."
+    const fix =
+      "If you didn't enter one, check the column's letter scheme, clear the cell, and export the roster again."
     const file = { title: 'Letter grade', stem: 'letters', advice: `${advice} ${fix}`, original: sheet }
     this.#write(lettersSheet, letters, file)
   }
@@ -161,8 +173,10 @@ export class PlatformExport {
     const file = `${stem}-${sheet.platform}.csv`
     const text = fillSheet(sheet, grades, records, options.original)
     this.files.set(directory === undefined ? file : `${directory}/${file}`, text)
+    this.grades.set(title, grades)
+    const unedited = this.#unedited.grades.get(title) ?? grades
     const changes = [
-      ...platformChanges(sheet, grades, records, { file, advice }),
+      ...platformChanges(sheet, grades, records, { file, advice, unedited }),
       ...leftoverGrades(sheet, grades, records),
     ]
     if (title !== undefined && changes.length > 0) this.notes.push(`${title}:`)

@@ -1,4 +1,5 @@
 import { findManifest } from '../../grading/lab/manifest.ts'
+import { markdown } from '../../shared/text-formats.ts'
 import { withExamReviews } from '../exam/release-exams.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
@@ -10,7 +11,7 @@ import type { TermResults } from '../term/term-results.ts'
 import { renderExamPage } from './exam-page.ts'
 import { studentFileName } from './file-names.ts'
 import { gradebookCsv } from './gradebook.ts'
-import { hasReport, packReports, type ReturnPaths } from './pack-reports.ts'
+import { hasReport, packReports, type Report, type ReturnPaths } from './pack-reports.ts'
 import { findLabRoute, findOwnRoute, findReturnRoute } from './return-paths.ts'
 import { scoredGradebookCsv } from './scored-gradebook.ts'
 import { studentPage } from './student-page.ts'
@@ -19,9 +20,6 @@ import { termGradebookCsv } from './term-gradebook.ts'
 
 type File = readonly [path: string, content: string | Uint8Array]
 
-/** A student's report in each format, keyed by file extension. */
-type Report = Readonly<Record<string, string>>
-
 /** Renders the reports and gradebooks. A class file's assignments each get a directory. */
 export function renderReports(out: string, stored: StoredTerm, final: FinalGrades): File[] {
   const { grades, assignments, scored } = final
@@ -29,8 +27,8 @@ export function renderReports(out: string, stored: StoredTerm, final: FinalGrade
   if (!term.hasTermGrade) {
     const render = (grade: StudentGrade): Report => labReport(grade, term)
     return [
-      ...grades.all.flatMap((grade) => reportFiles(grade, { ...render(grade), json: studentJson(grade) })),
-      ['reports.zip', packReports(grades.all, render, findOwnRoute(grades.all, stored.settings).returns)],
+      ...reportFiles(grades.all, render, findOwnRoute(grades.all, stored.settings).returns),
+      ...grades.all.map((grade) => reportFile(grade, 'json', studentJson(grade))),
       labGradebook(grades.all, stored.settings),
     ]
   }
@@ -42,16 +40,16 @@ export function renderReports(out: string, stored: StoredTerm, final: FinalGrade
 }
 
 function termFiles({ settings }: StoredTerm, { grades, term, assignments }: FinalGrades): File[] {
-  const reports = new Map(
-    grades.all.map((grade) => [grade.student.id, { html: studentPage(grade, term), md: termReport(grade, term) }]),
-  )
-  const reportOf = ({ student }: StudentGrade): Report => reports.get(student.id)!
+  const render = (_: StudentGrade, i: number): Report => ({
+    html: studentPage(grades.all[i]!, term),
+    text: (format) => termReport(grades.all[i]!, term, format),
+  })
   const totals = gradeTermAsOne(term)
   const route = findReturnRoute(settings.sheet, totals, assignments, 'term')
   return [
     ['gradebook.csv', termGradebookCsv(term)],
-    ...grades.all.flatMap((grade) => reportFiles(grade, { ...reportOf(grade), json: studentJson(grade, term) })),
-    ['reports.zip', packReports(totals, reportOf, route.returns)],
+    ...reportFiles(totals, render, route.returns),
+    ...grades.all.map((grade) => reportFile(grade, 'json', studentJson(grade, term))),
   ]
 }
 
@@ -60,7 +58,7 @@ function labFiles(graded: GradedAssignment, { term, assignments }: FinalGrades):
   const render = (grade: StudentGrade): Report => labReport(grade, term, assignment.name)
   return [
     labGradebook(grades.all, assignment.settings),
-    ...assignmentReports(grades.all, render, findLabRoute(graded, assignments).returns),
+    ...reportFiles(grades.all.filter(hasReport), render, findLabRoute(graded, assignments).returns),
   ]
 }
 
@@ -68,11 +66,11 @@ function scoredFiles({ assignment, grades }: GradedScores, { term, assignments }
   const { name, kind, sheet } = assignment
   const render = (grade: StudentGrade): Report => ({
     html: studentPage(grade, term, name),
-    md: scoredReport(grade, term, name),
+    text: (format) => scoredReport(grade, term, name, format),
   })
   return [
     ['gradebook.csv', scoredGradebookCsv(assignment, grades)],
-    ...assignmentReports(grades, render, findReturnRoute(sheet, grades, assignments, name).returns),
+    ...reportFiles(grades.filter(hasReport), render, findReturnRoute(sheet, grades, assignments, name).returns),
     ...(kind === 'exam' ? [['answers.html', renderExamPage(assignment, grades)] as const] : []),
   ]
 }
@@ -83,25 +81,25 @@ function labGradebook(grades: readonly StudentGrade[], { labs }: Pick<ClassSetti
 }
 
 function labReport(grade: StudentGrade, term: TermResults, assignment?: string): Report {
-  return { html: studentPage(grade, term, assignment), md: studentReport(grade, term.timeZone) }
+  return { html: studentPage(grade, term, assignment), text: (format) => studentReport(grade, term.timeZone, format) }
 }
 
 /** Returns the same reports twice: as files to read, and as an archive for the platform. */
-function assignmentReports(
+function reportFiles(
   grades: readonly StudentGrade[],
-  render: (grade: StudentGrade) => Report,
+  render: (grade: StudentGrade, index: number) => Report,
   returns: ReturnPaths,
 ): File[] {
-  const reports = new Map(grades.filter(hasReport).map((grade) => [grade, render(grade)]))
-  return [
-    ...[...reports].flatMap(([grade, report]) => reportFiles(grade, report)),
-    ['reports.zip', packReports(grades, (grade) => reports.get(grade)!, returns)],
-  ]
+  const reports = new Map(grades.map((grade, i) => [grade, render(grade, i)]))
+  const files = [...reports].flatMap(([grade, { html, text }]) => [
+    reportFile(grade, 'html', html),
+    reportFile(grade, 'md', text(markdown)),
+  ])
+  return [...files, ['reports.zip', packReports(reports, returns)]]
 }
 
-function reportFiles({ student }: StudentGrade, report: Report): File[] {
-  const name = studentFileName(student.id)
-  return Object.entries(report).map(([extension, text]) => [`reports/${name}.${extension}`, text])
+function reportFile({ student }: StudentGrade, extension: string, text: string): File {
+  return [`reports/${studentFileName(student.id)}.${extension}`, text]
 }
 
 function inDirectory(directory: string, files: readonly File[]): File[] {

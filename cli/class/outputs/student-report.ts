@@ -1,5 +1,4 @@
 import { safeLine, safeText, truncateText } from '../../../shared/safe-text.ts'
-import type { Isolation } from '../../grading/sandbox/isolation.ts'
 import { toPublishedReport, type LabReport, type TaskReport } from '../../grading/report.ts'
 import type { ExamReview, QuestionReview } from '../exam/exam-review.ts'
 import { formatDuration } from '../grades/lateness.ts'
@@ -11,6 +10,7 @@ import { findTermGrade, formatTermGrade, type TermResults } from '../term/term-r
 import { explainRules } from './term-explanation.ts'
 import { formatAssignmentGrade } from './term-section.ts'
 import { describeMedal } from '../../../course/labs/challenges.ts'
+import { markdown, type TextFormat } from '../../shared/text-formats.ts'
 
 /**
  * The length limit for a failure message, in UTF-16 code units. A message can quote arbitrary output from the student's
@@ -20,60 +20,49 @@ export const maxMessageLength = 10_000
 /** Long enough for any directory name, since file systems allow at most 255 bytes. */
 const maxNameLength = 300
 
-/** Renders a student's report on their labs as Markdown. All text that the student controls is escaped. */
-export function studentReport(grade: StudentGrade, timeZone = 'UTC'): string {
+/** Renders a student's report on their labs. All text that the student controls is escaped. */
+export function studentReport(grade: StudentGrade, timeZone = 'UTC', format = markdown): string {
   const { student, labs, parts, score, max } = grade
-  const name = escapeMarkdown(displayName(student))
-  if (grade.isExcused) return `# ${name}: excused\n`
-  return joinLines([
-    `# ${name}: ${score === null ? 'no grade yet' : `${score} of ${max} points`}`,
-    '',
-    ...submissionDetails(grade, timeZone).flatMap((line) => [`- ${line}`]),
-    ...parts.flatMap((part, i) => labLines(part, labs[i] ?? null)),
-    ...isolationLines(labs.flatMap((lab) => lab?.isolation ?? [])),
+  if (grade.isExcused) return joinReport(format, student, 'excused', [])
+  return joinReport(format, student, score === null ? 'no grade yet' : `${score} of ${max} points`, [
+    list(submissionDetails(format, grade, timeZone)),
+    ...parts.flatMap((part, i) => labBlocks(format, part, labs[i] ?? null)),
+    ...isolationBlocks(format, labs),
   ])
 }
 
-/** Renders a student's report on an exam or an imported assignment as Markdown. */
-export function scoredReport({ student, score, max }: StudentGrade, term: TermResults, assignment: string): string {
-  const own = findTermGrade(term, student).assignments.find(({ name }) => name === assignment)!
-  return joinLines([
-    `# ${escapeMarkdown(displayName(student))}: ${score} of ${max} points for ${escapeMarkdown(assignment)}`,
-    '',
-    ...own.remarks.map((remark) => `- ${escapeMarkdown(remark)}`),
-    ...examLines(assignment, own.review),
+/** Renders a student's report on an exam or an imported assignment. */
+export function scoredReport(grade: StudentGrade, term: TermResults, assignment: string, format: TextFormat): string {
+  const own = findTermGrade(term, grade.student).assignments.find(({ name }) => name === assignment)!
+  return joinReport(format, grade.student, `${grade.score} of ${grade.max} points for ${assignment}`, [
+    list(own.remarks.map((remark) => format.line(remark))),
+    ...examBlocks(format, assignment, own.review),
   ])
 }
 
 /** Like {@link studentReport}, but starts with the weighted grade and every assignment of a class file. */
-export function termReport({ student, labs, parts }: StudentGrade, term: TermResults): string {
+export function termReport({ student, labs, parts }: StudentGrade, term: TermResults, format: TextFormat): string {
   const { assignments, timeZone } = term
   const own = findTermGrade(term, student)
   const rows = own.assignments.map((result, i) => {
     const points = result.score === null ? '' : `${roundToHundredths(result.score)} of ${result.max}`
-    return `| ${escapeMarkdown(result.name)} | ${assignments[i]!.weight} | ${points} | ${formatAssignmentGrade(result)} |`
+    return [format.line(result.name), String(assignments[i]!.weight), points, formatAssignmentGrade(result)]
   })
   const details = own.assignments.flatMap(({ name, submittedAt, remarks }) => {
     const times = submittedAt === null ? [] : [`submitted at ${describeTime(submittedAt, timeZone)}`]
-    return [...times, ...remarks.map(escapeMarkdown)].map((text) => `- ${escapeMarkdown(name)}: ${text}`)
+    return [...times, ...remarks.map((remark) => format.line(remark))].map((text) => `${format.line(name)}: ${text}`)
   })
   const excusedLabs = assignments.flatMap((each, i) =>
     each.kind === 'labs' && own.assignments[i]!.status === 'excused' ? each.labs : [],
   )
-  return joinLines([
-    `# ${escapeMarkdown(displayName(student))}: ${escapeMarkdown(formatTermGrade(own) ?? 'no grade yet')}`,
-    '',
+  return joinReport(format, student, formatTermGrade(own) ?? 'no grade yet', [
     'Your grade is the weighted mean of the assignments that have been graded so far.',
-    '',
-    '| assignment | weight | points | grade |',
-    '|---|---|---|---|',
-    ...rows,
-    '',
-    ...explainRules(own, term).flatMap((paragraph) => [escapeParagraph(paragraph), '']),
-    ...details,
-    ...parts.flatMap((part, i) => (excusedLabs.includes(part.lab) ? [] : labLines(part, labs[i] ?? null))),
-    ...own.assignments.flatMap(({ name, review }) => examLines(name, review)),
-    ...isolationLines(labs.flatMap((lab) => lab?.isolation ?? [])),
+    format.table(['assignment', 'weight', 'points', 'grade'], rows),
+    ...explainRules(own, term).map((paragraph) => format.line(paragraph, maxMessageLength)),
+    list(details),
+    ...parts.flatMap((part, i) => (excusedLabs.includes(part.lab) ? [] : labBlocks(format, part, labs[i] ?? null))),
+    ...own.assignments.flatMap(({ name, review }) => examBlocks(format, name, review)),
+    ...isolationBlocks(format, labs),
   ])
 }
 
@@ -116,151 +105,106 @@ function weightedFields(term: TermResults, student: Student): object {
   return { grade, letter, gradedWeight, dropSets, lateDaysLeft, assignments: results }
 }
 
-function joinLines(lines: readonly string[]): string {
-  const text = lines.join('\n').replace(/\n{3,}/g, '\n\n')
-  return `${text.trimEnd()}\n`
+/** @param blocks headings, paragraphs, lists, and tables. Empty ones are left out. */
+function joinReport(format: TextFormat, student: Student, result: string, blocks: readonly string[]): string {
+  const title = format.heading(1, `${format.line(displayName(student))}: ${format.line(result)}`)
+  return `${[title, ...blocks].filter((block) => block !== '').join('\n\n')}\n`
 }
 
-function submissionDetails(
-  { student, submission, handedIn, late, penalty, remarks }: StudentGrade,
-  timeZone: string,
-): string[] {
+function list(items: readonly string[]): string {
+  return items.map((item) => `- ${item}`).join('\n')
+}
+
+function submissionDetails(format: TextFormat, grade: StudentGrade, timeZone: string): string[] {
+  const { student, submission, handedIn, late, penalty, remarks } = grade
   return [
-    ...(submission === null || submission === student.id ? [] : [`Submitted as ${escapeMarkdown(submission)}`]),
-    ...(student.group === ''
-      ? []
-      : [`Group ${escapeMarkdown(student.group)} (one submission counts for every member)`]),
+    ...(submission === null || submission === student.id ? [] : [`Submitted as ${format.line(submission)}`]),
+    ...(student.group === '' ? [] : [`Group ${format.line(student.group)} (one submission counts for every member)`]),
     ...(handedIn === null ? [] : [`Submitted at ${describeTime(handedIn, timeZone)}`]),
     ...(late === 0 || penalty > 0 ? [] : [`Up to ${formatDuration(late)} late, with no penalty`]),
-    ...remarks.map(escapeMarkdown),
+    ...remarks.map((remark) => format.line(remark)),
   ]
 }
 
-function labLines({ lab, points, max, isGraded, byHand }: LabGrade, report: LabReport | null): string[] {
-  const manualGradeLines =
-    byHand === undefined
-      ? []
-      : [
-          '',
-          `**${byHand.points} of ${max} points** (manual grade): ${escapeMarkdown(byHand.why)}`,
-          ...(report ? ['', 'Autograder result:'] : []),
-        ]
-  if (points === 0 && !isGraded && report === null) return ['', `## ${lab}`, '', 'We found no work for this lab.']
-  if (report === null) return byHand === undefined ? [] : ['', `## ${lab}`, ...manualGradeLines]
-  return [
-    '',
-    `## ${lab}: ${escapeMarkdown(report.title)}`,
-    ...manualGradeLines,
-    '',
-    ...resultLines(report),
-    ...challengeLines(report),
-  ]
+function labBlocks(format: TextFormat, part: LabGrade, report: LabReport | null): string[] {
+  const { lab, points, max, isGraded, byHand } = part
+  const heading = format.heading(2, report === null ? lab : `${lab}: ${format.line(report.title)}`)
+  if (points === 0 && !isGraded && report === null) return [heading, 'We found no work for this lab.']
+  const results = report === null ? [] : [...resultBlocks(format, report), ...challengeBlocks(format, report)]
+  if (byHand === undefined) return report === null ? [] : [heading, ...results]
+  const manual = `${format.strong(`${byHand.points} of ${max} points`)} (manual grade): ${format.line(byHand.why)}`
+  return [heading, manual, report === null ? '' : 'Autograder result:', ...results]
 }
 
-function examLines(name: string, review: ExamReview | undefined): string[] {
+function examBlocks(format: TextFormat, name: string, review: ExamReview | undefined): string[] {
   if (review === undefined) return []
   const { notes, questions, why } = review
-  const whyLines = why && [
-    ...['', `### Oral question: ${why.points} of ${why.max}`, ''],
-    `${escapeParagraph(why.prompt)} Model answer: ${escapeParagraph(why.modelAnswer)}`,
+  const whyBlocks = why && [
+    format.heading(3, `Oral question: ${why.points} of ${why.max}`),
+    `${format.line(why.prompt, maxMessageLength)} Model answer: ${format.line(why.modelAnswer, maxMessageLength)}`,
   ]
   return [
-    '',
-    `## ${escapeParagraph(name)}`,
-    ...notes.flatMap((note) => ['', escapeParagraph(note)]),
-    ...questions.flatMap(questionLines),
-    ...(whyLines ?? []),
+    format.heading(2, format.line(name)),
+    ...notes.map((note) => format.line(note, maxMessageLength)),
+    ...questions.flatMap((question, i) => questionBlocks(format, question, i)),
+    ...(whyBlocks ?? []),
   ]
 }
 
-function questionLines(question: QuestionReview, index: number): string[] {
+function questionBlocks(format: TextFormat, question: QuestionReview, index: number): string[] {
   const { isCorrect, prompt, setting, given, givenOption, expected, expectedOption, steps } = question
-  const answer = (text: string, option: string): string => escapeParagraph(option === '' ? text : `${text} – ${option}`)
-  const lines = [
-    ...['', `### Question ${index + 1}: ${isCorrect ? 'right' : 'wrong'}`, '', escapeParagraph(prompt), ''],
-    `- Your answer: ${answer(given || 'none', givenOption)}`,
-  ]
-  if (isCorrect) return lines
-  return [
-    ...lines,
-    `- Right answer: ${answer(expected, expectedOption)}`,
-    ...['', escapeParagraph(setting), '', '| step | event | what the node does |', '|---|---|---|'],
-    ...steps.map(({ event, reaction }, i) => `| ${i + 1} | ${escapeParagraph(event)} | ${escapeParagraph(reaction)} |`),
-  ]
+  const escape = (text: string): string => format.line(text, maxMessageLength)
+  const answer = (text: string, option: string): string => escape(option === '' ? text : `${text} – ${option}`)
+  const opening = [format.heading(3, `Question ${index + 1}: ${isCorrect ? 'right' : 'wrong'}`), escape(prompt)]
+  const own = `Your answer: ${answer(given || 'none', givenOption)}`
+  if (isCorrect) return [...opening, list([own])]
+  const answers = list([own, `Right answer: ${answer(expected, expectedOption)}`])
+  const rows = steps.map(({ event, reaction }, i) => [String(i + 1), escape(event), escape(reaction)])
+  return [...opening, answers, escape(setting), format.table(['step', 'event', 'what the node does'], rows)]
 }
 
-function challengeLines({ challenge }: LabReport): string[] {
+function challengeBlocks(format: TextFormat, { challenge }: LabReport): string[] {
   if (challenge === undefined) return []
   const { lab, medal, message } = challenge
-  const reason = message === undefined ? [] : ['', markdownCodeBlock(truncateText(message, maxMessageLength))]
-  return ['', `### ${lab}: ${describeMedal(medal)}`, '', "Challenges don't affect your score.", ...reason]
+  const reason = message === undefined ? '' : format.code(truncateText(message, maxMessageLength))
+  return [format.heading(3, `${lab}: ${describeMedal(medal)}`), "Challenges don't affect your score.", reason]
 }
 
-function resultLines({ score, max, tasks, measured, terms, output }: LabReport): string[] {
+function resultBlocks(format: TextFormat, { score, max, tasks, measured, terms, output }: LabReport): string[] {
+  const rows = tasks.map((task) => [format.line(task.title), task.status, `${task.score} of ${task.max}`])
   return [
-    `${score} of ${max} points (${terms.seeds} tests, grader version ${escapeMarkdown(terms.grader)}).`,
-    '',
-    '| task | result | points |',
-    '|---|---|---|',
-    ...tasks.map((task) => `| ${escapeMarkdown(task.title)} | ${task.status} | ${task.score} of ${task.max} |`),
-    ...measured.flatMap(({ name, value, limit }) => [
-      '',
-      `${escapeMarkdown(name)}: ${Number(value.toFixed(2))} (limit: ${limit})`,
-    ]),
-    ...failureLines(tasks),
-    ...(output === ''
-      ? []
-      : ['', 'Output from your code:', '', markdownCodeBlock(truncateText(output, maxMessageLength))]),
+    `${score} of ${max} points (${terms.seeds} tests, grader version ${format.line(terms.grader)}).`,
+    format.table(['task', 'result', 'points'], rows),
+    ...measured.map(({ name, value, limit }) => `${format.line(name)}: ${Number(value.toFixed(2))} (limit: ${limit})`),
+    ...failureBlocks(format, tasks),
+    ...(output === '' ? [] : ['Output from your code:', format.code(truncateText(output, maxMessageLength))]),
   ]
 }
 
 /** Groups tasks by message, because a file that doesn't load fails every task with the same error. */
-function failureLines(tasks: readonly TaskReport[]): string[] {
-  const byMessage = new Map<string, string[]>()
-  for (const { title, status, message } of tasks) {
-    if (status === 'passed' || message === undefined) continue
-    byMessage.set(message, [...(byMessage.get(message) ?? []), title])
-  }
-  return [...byMessage].flatMap(([message, titles]) => {
-    const title =
-      titles.length === tasks.length && titles.length > 1 ? 'All tasks' : titles.map(escapeMarkdown).join('; ')
-    return ['', `### ${title}`, '', markdownCodeBlock(truncateText(message, maxMessageLength))]
+function failureBlocks(format: TextFormat, tasks: readonly TaskReport[]): string[] {
+  const failed = tasks.filter(({ status, message }) => status !== 'passed' && message !== undefined)
+  return [...Map.groupBy(failed, ({ message }) => message!)].flatMap(([message, group]) => {
+    const isAll = group.length === tasks.length && group.length > 1
+    const titles = isAll ? 'All tasks' : group.map(({ title }) => format.line(title)).join('; ')
+    return [format.heading(3, titles), format.code(truncateText(message, maxMessageLength))]
   })
 }
 
-function isolationLines(isolations: readonly Isolation[]): string[] {
+function isolationBlocks(format: TextFormat, reports: StudentGrade['labs']): string[] {
+  const items = listIsolation(reports).map(
+    ([title, texts]) => `${title}: ${texts.map((text) => format.line(text)).join('; ')}`,
+  )
+  return items.length === 0 ? [] : [format.heading(2, 'Grading environment'), list(items)]
+}
+
+/** Returns what the reports say about the sandbox, without repeats or empty lists. */
+export function listIsolation(reports: StudentGrade['labs']): [title: string, texts: string[]][] {
+  const isolations = reports.flatMap((report) => report?.isolation ?? [])
   const parts = [
     ['Active sandbox protections', isolations.flatMap(({ inForce }) => inForce)],
     ['Unavailable on this system', isolations.flatMap(({ missing }) => missing)],
     ['Not protected against', isolations.flatMap(({ doesNotHold }) => doesNotHold)],
   ] as const
-  const lines = parts.flatMap(([title, texts]) =>
-    texts.length === 0 ? [] : [`- ${title}: ${[...new Set(texts)].map(escapeMarkdown).join('; ')}`],
-  )
-  return lines.length === 0 ? [] : ['', '## Grading environment', '', ...lines]
-}
-
-/**
- * Escapes text so that it can't create emphasis, a link, a mention, an image, HTML, or math, or end a table cell. Don't
- * put the result at the start of a line, because a leading hyphen isn't escaped and would start a list.
- */
-export function escapeMarkdown(text: string): string {
-  return escapeParagraph(safeLine(text))
-}
-
-/** Like {@link escapeMarkdown}, for text that's too long for a name or a remark. */
-function escapeParagraph(text: string): string {
-  return safeLine(text, maxMessageLength)
-    .replace(/[\\`*_{}[\]<>()#+!|~&@/:$^]/g, (character) => `\\${character}`)
-    .replace(/\b(www)\./gi, '$1\\.')
-}
-
-/**
- * Wraps text in a code block. The fence is longer than any run of backticks in the text, so the text can't close it.
- */
-export function markdownCodeBlock(text: string): string {
-  const safe = safeText(text)
-  const longest = Math.max(2, ...[...safe.matchAll(/`+/g)].map(([run]) => run.length))
-  const fence = '`'.repeat(longest + 1)
-  return `${fence}text\n${safe.replace(/\n*$/, '')}\n${fence}`
+  return parts.filter(([, texts]) => texts.length > 0).map(([title, texts]) => [title, [...new Set(texts)]])
 }

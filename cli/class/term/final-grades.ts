@@ -31,9 +31,7 @@ export interface FinalGrades {
 
 /** Computes every grade that the outputs show, and lists those that the instructor should review. */
 export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], platform: PlatformExport): FinalGrades {
-  const edited = withPlatformEdits(stored, platform)
-  const final = gradeTerm(edited, report, platform)
-  if (final.term.hasTermGrade) platform.addTerm(stored.settings.sheet, final.term, stored.history.letterScales)
+  const final = exportGrades(stored, report, platform)
   const automatic = gradeTerm({ ...stored, manualGrades: [] }, report)
   const previous = new Map(stored.history.students)
   const reviews = mergeReviews([
@@ -48,7 +46,7 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
     ...final.assignments.flatMap(reviewGroups),
   ])
   const relevant = reviews.filter((review) => !stored.assignments.some((assignment) => excuses(assignment, review)))
-  return { ...final, scored: gradeAllScored(edited), grades: { ...final.grades, reviews: relevant } }
+  return { ...final, grades: { ...final.grades, reviews: relevant } }
 }
 
 function gradeAllScored(term: StoredTerm): GradedScores[] {
@@ -58,14 +56,17 @@ function gradeAllScored(term: StoredTerm): GradedScores[] {
 }
 
 /** Exams and imported grades go to the platform first, because an edit there can change the best use of late days. */
-function withPlatformEdits(term: StoredTerm, platform: PlatformExport): StoredTerm {
+export function exportGrades(term: StoredTerm, report: GradeInputs['report'], platform: PlatformExport): FinalGrades {
   const edited = new Map<Assignment, Assignment>(
     gradeAllScored(term).map((each) => [
       each.assignment,
       { ...each.assignment, platformEdits: platform.addScores(each) },
     ]),
   )
-  return { ...term, assignments: term.assignments.map((each) => edited.get(each) ?? each) }
+  const withEdits = { ...term, assignments: term.assignments.map((each) => edited.get(each) ?? each) }
+  const final = gradeTerm(withEdits, report, platform)
+  if (final.term.hasTermGrade) platform.addTerm(term.settings.sheet, final.term, term.history.letterScales)
+  return { ...final, scored: gradeAllScored(withEdits) }
 }
 
 function reviewUncounted({ student, parts }: GradeRow, entries: readonly UncountedEntry[]): Review[] {

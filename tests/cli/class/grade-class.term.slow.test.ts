@@ -4,6 +4,7 @@
  */
 import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
+import { strFromU8, unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { Instructor } from '../support/instructor.ts'
 
@@ -181,7 +182,13 @@ it('grades a term over several runs', async () => {
   await matches('term/uploads', show(/-canvas\.csv$|\.zip$/))
   await matches('term/summary', show(/index\.html$|midterm\/answers\.html$/))
   await matches('term/report-ann', show(/grades\/reports\/101\.html$/))
-  await matches('term/report-bob', show(/grades\/reports\/102\.md$|talk\/reports\/102\.html$/))
+  for (const directory of ['.', 'week-1', 'midterm', 'talk']) {
+    const archive = unzipSync(readFileSync(instructor.path(`class/grades/${directory}/reports.zip`)))
+    const report = strFromU8(Object.entries(archive).find(([name]) => name.startsWith('birchbob'))[1])
+    expect.soft(report.match(/\\|^[#|`].*/gm), `the markup in ${directory}/reports.zip`).toBeNull()
+    if (directory === '.') instructor.write({ 'from-canvas.txt': report })
+  }
+  await matches('term/report-bob', instructor.show('from-canvas.txt') + show(/talk\/reports\/102\.html$/))
 })
 
 it('grades two downloads with flags instead of a class file', async () => {

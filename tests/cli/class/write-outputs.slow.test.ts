@@ -5,7 +5,7 @@ import { studentFileName } from '../../../cli/class/outputs/file-names.ts'
 import { gradebookCsv } from '../../../cli/class/outputs/gradebook.ts'
 import { html } from '../../../shared/html.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
-import { markdownCodeBlock, escapeMarkdown } from '../../../cli/class/outputs/student-report.ts'
+import { markdown } from '../../../cli/shared/text-formats.ts'
 import type { StudentGrade } from '../../../cli/class/grades/student-grade.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { gossip, reportOf } from '../support/class.ts'
@@ -62,7 +62,7 @@ describe('Markdown escaping', () => {
   it('backslash-escapes every special character and removes line breaks', () => {
     fc.assert(
       fc.property(hostile, (text) => {
-        const written = escapeMarkdown(text)
+        const written = markdown.line(text)
         expect(written).not.toMatch(/[\r\n]/)
         expect(written.replace(/\\[!-/:-@[-`{-~]/g, '')).not.toMatch(/[\\`*_{}[\]<>()#+!|~&@/:$^]|www\./i)
       }),
@@ -73,7 +73,7 @@ describe('Markdown escaping', () => {
   it('fences a code block so that its content cannot end the block early', () => {
     fc.assert(
       fc.property(hostile, (text) => {
-        const lines = markdownCodeBlock(text).split('\n')
+        const lines = markdown.code(text).split('\n')
         const [, fence] = /^(`+)text$/.exec(lines[0]!)!
         expect(lines.at(-1)).toBe(fence)
         const inner = lines.slice(1, -1)

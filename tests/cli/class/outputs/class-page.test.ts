@@ -42,7 +42,7 @@ it('renders and links every section for an empty class, without empty lists or N
   expect(text.split('<body>')[1]).not.toMatch(/<ul>|class="warn"|more not shown|NaN/)
 })
 
-it('counts only submitted work in the histogram and the median, and lists the rest by reason', () => {
+it('counts only graded work in the histogram and the median, and lists the rest by reason', () => {
   const part = { lab: '', points: 1, score: 1, max: 1, isGraded: true }
   const all = [
     markOf('ann'),
@@ -55,10 +55,11 @@ it('counts only submitted work in the histogram and the median, and lists the re
   const figures = Array.from(text.matchAll(/<b>([^<]*)<\/b>([^<]*)<\/div>/g), ([, value, name]) => [name, value])
   expect(Object.fromEntries(figures)).toEqual({
     students: '5',
-    submitted: '3',
+    submitted: '2',
+    'with only a manual grade': '1',
     'not graded yet': '1',
-    'median of submitted work': '15%',
-    'mean of submitted work': '40%',
+    'median of graded work': '15%',
+    'mean of graded work': '40%',
     'mean, counting missing work as 0': '30%',
   })
   const scores = sectionOf(text, 'scores')

@@ -114,12 +114,12 @@ it('packs each report under the path that the platform expects, unless students 
     gradeOf('eve', { parts: [{ ...parts[0]!, isGraded: false }] }),
     gradeOf('fay', { parts, score: null }),
   ]
-  const reports = ({ student: { id } }) => ({ md: `for ${id}` })
+  const reports = new Map(grades.map((grade) => [grade, { html: '', text: () => `for ${grade.student.id}` }]))
   const files = (platform?: 'moodle'): Record<string, string> => {
     const sheet = platform && { platform, header: [], rows: [], marks: [] }
     const paths = [['team', 'Team 7/'] as const, ['d', 'Dan 4/'] as const]
     const { returns } = findOwnRoute(grades, { returns: paths, ...(sheet && { sheet }) })
-    const zip = unzipSync(packReports(grades, reports, returns))
+    const zip = unzipSync(packReports(reports, returns), { filter: ({ name }) => name.endsWith('.md') })
     return Object.fromEntries(Object.entries(zip).map(([path, bytes]) => [path, new TextDecoder().decode(bytes)]))
   }
   const others = { 'bob/report.md': 'for bob', 'cem/report.md': 'for cem', 'Dan 4/report.md': 'for dan' }

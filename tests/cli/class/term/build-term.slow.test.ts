@@ -43,16 +43,39 @@ it("counts the work in all of an assignment's downloads once", async () => {
   expect(output.match(/.*Found work.*/g)).toEqual(['week: Found work for 03-gossip (3 students).'])
 })
 
-it("replaces the points that Canvas exports for our letter, but not those for the instructor's", async () => {
-  const canvas = (ann: string, bob: string): string =>
-    `Student,ID,Section,Letter grade (9)\nPoints Possible,,,10\nAnn,ann,A,${ann}\nBob,bob,A,${bob}`
-  const runs = new ClassRuns(canvas('', ''))
-  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,85\nbob,85' })
-  await runs.gradeFile(talk(100))
-  runs.setRoster(canvas('8.90', '7.90'))
-  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,92\nbob,92' })
-  await runs.gradeFile()
-  expect(runs.column('letters-canvas.csv', 'Letter grade (9)').slice(1)).toEqual(['A', '7.90'])
+it.each([
+  ["the class's scheme", [85, 85], ['8.90', '7.90'], ['A', '7.90']],
+  ['the default scheme', [40, 40], ['6.00', '6.60'], ['A', '6.60']],
+  ['the default scheme, where B became B+', [40, 85, 85], ['6.00', '8.60', '8.90'], ['A', 'A', '8.90']],
+  ['the default scheme, where A became A-', [95], ['9.30'], ['9.30']],
+  ["the class's scheme, where F became 60%", [40, 40, 40], ['5.90', '5.90', '6.00'], ['A', 'A', '6.00']],
+  ['a similar scheme', [85], ['8.80'], ['A']],
+])("replaces Canvas's points for our letter, but keeps an edit, under %s", async (_, grades, points, expected) => {
+  const runs = new ClassRuns()
+  const grade = (scores, cells) => {
+    const rows = scores.map((_, i) => `Student ${i},${i},A,${cells[i] ?? ''}\n`)
+    runs.setRoster(`Student,ID,Section,Letter grade (9)\nPoints Possible,,,10\n${rows.join('')}`)
+    writeFiles(runs.path(''), { 'talks.csv': `id,grade\n${[...scores.entries()].join('\n')}` })
+    return runs.gradeFile(talk(100).replace('F: 0', 'D: 60, F: 0'))
+  }
+  await grade(grades, [])
+  await grade(Array(grades.length).fill(92), points)
+  expect(runs.column('letters-canvas.csv', 'Letter grade (9)').slice(1)).toEqual(expected)
+})
+
+it.each([5, 9])('lists an edit to %d beside what --replace-grades writes, which uses a late day', async (edit) => {
+  const header = 'Student,ID,Section,Gossip (1),Term grade (2)\nPoints Possible,,,100,100'
+  const runs = new ClassRuns(`${header}\nAnn,ann,A,${edit},50`)
+  const times = 'id,handed_in\nann,2026-02-03 10:00'
+  writeFiles(runs.path(''), { 'week/ann/gossip.ts': gossipWith('deliver'), 'times.csv': times })
+  const { output } = await runs.gradeFile(`roster: roster.csv
+late: { rate: 10%/day, freeDays: 1 }
+columns: { 03-gossip: Gossip (1), grade: Term grade (2) }
+assignments:
+  week: { labs: 03-gossip, due: 2026-02-02, submissions: week, roster: times.csv }`)
+  expect(output.match(/\d+ \(Peer.*/g)).toEqual([`${edit} (Peerlab's grade is 10)`, "50 (Peerlab's grade is 10)"])
+  const replaced = await runs.gradeFile(undefined, { replaceGrades: true })
+  expect(changesIn(replaced).slice(-2)).toEqual([`Ann (ann): ${edit} → 10`, 'Ann (ann): 50 → 10'])
 })
 
 it('lists the places that still use two swapped IDs, and takes them as they are once they are confirmed', async () => {
