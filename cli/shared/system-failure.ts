@@ -8,12 +8,15 @@ export interface SystemFailure {
   readonly fix: string
 }
 
+/** Node doesn't escape an apostrophe in a path, so the path ends at the line's last one, or before a second path. */
+const systemError = /\b(E[A-Z]{3,}): [^,\n]+(?:, (\w+)(?: '(.+?)'(?= -> |[^'\n]*$))?)?/gm
+
 /**
  * Finds and explains an OS error such as `EROFS: read-only file system, open '/a/file'` in an error message or in a
  * child process's output. Returns undefined if there's no error that we recognize.
  */
 export function explainSystemError(text: string): SystemFailure | undefined {
-  for (const [, code, syscall, path] of text.matchAll(/\b(E[A-Z]{3,}): [^,\n]+(?:, (\w+)(?: '([^'\n]+)')?)?/g)) {
+  for (const [, code, syscall, path] of text.matchAll(systemError)) {
     const found = explain(code!, syscall, path)
     if (found !== undefined) return found
   }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { explainSystemError } from '../../../cli/shared/system-failure.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
-const path = '/a folder/päth/file.ts'
+const path = "/O'Neil/students' päth/file.ts"
 
 /** Node's error text, with fragments of the expected message and fix. */
 const osErrors: readonly (readonly [text: string, message: string, fix: string])[] = [
