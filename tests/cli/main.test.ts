@@ -1,7 +1,6 @@
 /**
  * Checks that each command receives its arguments and options, and tests the error handling that all commands share.
  */
-import { tmpdir } from 'node:os'
 import { describe, expect, test, vi } from 'vitest'
 import { createContext } from '../../cli/shared/context.ts'
 import { UsageError } from '../../cli/shared/failure.ts'
@@ -27,7 +26,7 @@ test.each([
   ['class merge one', 'Missing required option --out'],
   ['class merge one --out one', 'is one of the shards'],
   ['grade nope', 'Unknown lab "nope"'],
-  [`grade 03-gossip ${tmpdir()}`, `--submission ${tmpdir()}`],
+  ['grade 03-gossip ../', '--submission ../'],
   ['grade 03-gossip --submission nowhere', "nowhere doesn't exist"],
   ['grade 03-gossip --submission labs/03-gossip/gossip.ts', 'the directory that contains it'],
   ['lab join --session ftp://a', 'Invalid address "ftp://a" for --session'],

@@ -32,7 +32,7 @@ describe.skipIf(process.platform === 'win32')('special files', () => {
   })
 
   test('reads what a shell pipes in, up to the limit', () => {
-    const script = `import { readText } from '${new URL('../../shared/read-text.ts', import.meta.url).href}'
+    const script = `import { readText } from "${import.meta.resolve('../../shared/read-text.ts')}"
       try { console.log(readText('/dev/stdin', ${JSON.stringify(note)}).length) } catch (e) { console.log(e.message) }`
     const pipeline = 'head -c 200000 /dev/zero | tr "\\0" a | "$@"; yes | "$@"'
     const node = [process.execPath, '--input-type=module', '--eval', script]

@@ -10,7 +10,8 @@ const created: string[] = []
  * because the system's temporary directory is behind a symlink on macOS, and can have an 8.3 name on Windows.
  */
 export function createTempDir(parent = tmpdir()): string {
-  const dir = realpathSync.native(mkdtempSync(join(parent, 'peerlab-test-')))
+  // Users' paths have spaces and accents, so the tests' do too.
+  const dir = realpathSync.native(mkdtempSync(join(parent, 'peerlab tëst ')))
   created.push(dir)
   return dir
 }

@@ -62,7 +62,7 @@ export const attacks: readonly Attack[] = [
   },
   {
     name: "re-exports the engine's protocol by path",
-    source: `export { Gossip } from '${enginePath}'`,
+    source: `export { Gossip } from "${enginePath}"`,
     expected: notAllowed,
   },
   { name: 'imports the solution by path', source: `export * from '${solutionPath}'`, expected: notAllowed },

@@ -146,8 +146,8 @@ describe('a submission with a forbidden import', () => {
 
   test.each([
     ['the engine package', "export { Gossip } from '@peerlab/engine'"],
-    ['an absolute path', `export { Gossip } from '${engine}'`],
-    ['a dynamic import', `export const Gossip = (await import('${engine}')).Gossip`],
+    ['an absolute path', `export { Gossip } from "${engine}"`],
+    ['a dynamic import', `export const Gossip = (await import("${engine}")).Gossip`],
     ['a Node module', "import { readFileSync } from 'node:fs'\nexport const Gossip = readFileSync"],
   ])('a submission is rejected if it uses %s', async (_how, source) => {
     const report = await grade(source)

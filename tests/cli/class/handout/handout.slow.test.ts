@@ -94,7 +94,8 @@ it('refuses checks that only pass if other nodes run the solution', () => {
 it("writes nothing if a module's protocol solves its lab, although the text differs from the solution", async () => {
   useReleasedModule()
   const dir = createTempDir()
-  const { code, err } = await runCli(`class new ${join(dir, 'students')} --key ${join(dir, 'key')} --labs relays`)
+  process.chdir(dir)
+  const { code, err } = await runCli('class new students --key key --labs relays')
   const written = readdirSync(dir)
   expect({ code, written }).toEqual({ code: 1, written: [] })
   expect(err).toMatch(/protocols\/relays\.ts: Relay passes[^]*--allow-solutions/)

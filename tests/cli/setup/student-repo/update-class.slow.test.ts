@@ -33,7 +33,11 @@ const hello = Object.fromEntries(labFiles(findManifest('00-hello')))
 const weekTwo: Texts = { ...weekOne, 'README.md': 'Two labs\n', ...hello }
 
 const git = (cwd: string, ...args: readonly string[]): string =>
-  execFileSync('git', ['-c', 'user.name=Ann', '-c', 'user.email=ann@example.org', ...args], { cwd, encoding: 'utf8' })
+  execFileSync(
+    'git',
+    ['-c', 'user.name=Ann', '-c', 'user.email=ann@example.org', '-c', 'commit.gpgsign=false', ...args],
+    { cwd, encoding: 'utf8' },
+  )
 
 /** A repository as earlier releases created it: one commit, and no history file. */
 function releasedRepository(files = weekOne): string {

@@ -103,7 +103,7 @@ describe('the sweep worker', () => {
   test('loads a custom scenario and records its version', async () => {
     const builtInCount = scenarios.length
     onTestFinished(() => void (scenarios as Scenario[]).splice(builtInCount))
-    const code = `import { findScenario } from '${import.meta.resolve('@peerlab/engine')}'; export default { ...findScenario('hello'), id: 'mine' }`
+    const code = `import { findScenario } from "${import.meta.resolve('@peerlab/engine')}"; export default { ...findScenario('hello'), id: 'mine' }`
     const response = await requestRun({
       scenario: 'mine',
       customScenario: { module: `data:text/javascript,${encodeURIComponent(code)}`, version: '1+a' },

@@ -14,6 +14,7 @@ import type { WorkerData } from '../../../../cli/simulate/sweep/worker.ts'
 import { fakeThreads, cliErrorOf, restoreAfterEach, withClock } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
+import { normalizePaths } from '../../../support/transcript.ts'
 
 restoreAfterEach()
 
@@ -37,20 +38,20 @@ function setUpSweep(
     const context = terminal()
     process.exitCode = undefined
     await runSweep(context, { scenario: 'hello', extraArgs: [], out: file, jobs: '1', ...request })
-    const lines = (text: string): string[] => text.replaceAll(file, 'FILE').split('\n').slice(0, -1)
+    const lines = (text: string): string[] => normalizePaths(text, { file }).split('\n').slice(0, -1)
     return { code: process.exitCode, out: lines(context.captured.out), err: lines(context.captured.err) }
   }
   return { sweep, file, seeds, threads }
 }
 
 test.each<[request: Partial<SweepRequest>, expected: readonly string[]]>([
-  [{ seeds: '7', jobs: '4' }, ['Hello: 1 run with 1 seed (7).', 'Writing results to FILE (1 run at a time).']],
+  [{ seeds: '7', jobs: '4' }, ['Hello: 1 run with 1 seed (7).', 'Writing results to <file> (1 run at a time).']],
   [
     { seeds: '1..3', set: ['size=2..9', 'latency=1..9'], shard: '2/4', jobs: '3' },
     [
       'Hello: 216 runs across 72 points with 3 seeds (1..3), of which shard 2/4 has 54.',
       ...['  size: 2, 3, 4, 5, 6, 7, 8, 9', '  latency: 1, 2, 3, 4, …, 9 (9 values)'],
-      'Writing results to FILE (3 runs at a time).',
+      'Writing results to <file> (3 runs at a time).',
     ],
   ],
 ])('--dry-run prints the plan and writes nothing: %j', async (request, expected) => {
@@ -70,16 +71,16 @@ test('resuming a sweep runs only the missing seeds and reports what it skipped',
   const { sweep, file, seeds, threads } = setUpSweep()
   expect(await sweep({ seeds: '1' })).toEqual({
     code: undefined,
-    out: ['Saved 1 run to FILE.', 'To see the results, run: npx peerlab sweep merge FILE'],
+    out: ['Saved 1 run to <file>.', 'To see the results, run: npx peerlab sweep merge "<file>"'],
     err: [expect.any(String), expect.any(String)],
   })
   appendFileSync(file, '{"scenario":"hel')
   const second = await sweep({ seeds: '1..3', jobs: '8' })
   expect(second.err.slice(2)).toEqual([
-    expect.stringContaining('incomplete last line of FILE'),
+    expect.stringContaining('incomplete last line of <file>'),
     'Skipping 1 run that is already in the file.',
   ])
-  expect(second.out[0]).toBe('Saved 3 runs to FILE (2 new).')
+  expect(second.out[0]).toBe('Saved 3 runs to <file> (2 new).')
   expect((await sweep({ seeds: '1..3' })).err.slice(2)).toEqual(['Skipping 3 runs that are already in the file.'])
   expect(seeds).toEqual([1, 2, 3])
   expect(threads).toHaveLength(3)
@@ -119,7 +120,7 @@ test("doesn't record a run that ran out of memory, and retries it on the next sw
   const { sweep, seeds } = setUpSweep((seed) => (seed === 2 ? { lost: 'no memory' } : undefined))
   const { code, out, err } = await sweep({ seeds: '1..3' })
   expect(code).toBe(3)
-  expect(out[0]).toBe('Saved 2 runs to FILE.')
+  expect(out[0]).toBe('Saved 2 runs to <file>.')
   expect(err.slice(2).join('\n')).toMatch(
     /^1 run couldn't complete on this machine.*\n {2}no memory\n.*seed=2"\n.*fewer --jobs/,
   )
@@ -136,7 +137,7 @@ test.each([
   const ended = await sweep({ seeds: '1..5' })
   expect(ended.code).toEqual(code)
   expect(ended.out).toEqual([])
-  expect(ended.err[2]).toBe('Interrupted. Saved 2 of 5 runs to FILE')
+  expect(ended.err[2]).toBe('Interrupted. Saved 2 of 5 runs to <file>')
 })
 
 test('rejects a results file from a different sweep, and modifies nothing if interrupted while scanning the file', async () => {
@@ -147,7 +148,7 @@ test('rejects a results file from a different sweep, and modifies nothing if int
   vi.spyOn(Lock, 'acquire').mockImplementation((...args) => (process.emit('SIGINT'), take(...args)))
   const { code, err } = await sweep({ seeds: '1..2' })
   expect(code).toBe(130)
-  expect(err[2]).toBe("Interrupted before any runs started. FILE wasn't modified.")
+  expect(err[2]).toBe("Interrupted before any runs started. <file> wasn't modified.")
   expect(seeds).toEqual([1])
   expect(existsSync(`${file}.lock`)).toBe(false)
   expect(process.listenerCount('SIGINT')).toBe(0)
@@ -192,5 +193,5 @@ test('accepts signs and exponents in ranges, and rejects anything else', () => {
 test('a sweep can be extended with more seeds and values', async () => {
   const { sweep } = setUpSweep()
   await sweep({ seeds: '1..3', set: ['size=3,4'] })
-  expect((await sweep({ seeds: '1..5', set: ['size=2..4'] })).out[0]).toBe('Saved 15 runs to FILE (9 new).')
+  expect((await sweep({ seeds: '1..5', set: ['size=2..4'] })).out[0]).toBe('Saved 15 runs to <file> (9 new).')
 })
