@@ -30,6 +30,9 @@ async function buildPackage(context: Context): Promise<void> {
 async function buildPages(context: Context, { all = false }: PrepareOptions): Promise<void> {
   const { builtDecks, builtDemos, builtPhonePage, builtPractice, builtBook } =
     await import('../present/start/build-decks.ts')
+  const { assertSupportedSlidev } = await import('../present/course-tree/build-tools.ts')
+  const { hasAddedContents } = await import('../shared/course-contents.ts')
+  if (hasAddedContents()) assertSupportedSlidev()
   const buildOtherParts = async (): Promise<void> => {
     for (const built of [builtPhonePage, builtDecks, ...(all ? [builtPractice, builtDemos] : [])]) await built(context)
   }
