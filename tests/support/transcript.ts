@@ -57,7 +57,7 @@ export function normalizePaths(text: string, paths: { readonly [name: string]: s
 }
 
 /** Other backslashes are escapes, so a path has to start in a known directory, or end with a file's extension. */
-const windowsPath = /(?:<\w+>|\.peerlab|\b(?:labs|slides|solutions))\\\S*|(?:[\w.-]+\\)+[^\W_][\w.-]*\.[a-z]+\b/g
+const windowsPath = /(?:<\w+>|\.\.|\.peerlab|\b(?:labs|slides|solutions))\\\S*|(?:[\w.-]+\\)+[^\W_][\w.-]*\.[a-z]+\b/g
 
 export const oneLine = (text: string): string => text.trimEnd().replaceAll('\n', ' ↵ ')
 
