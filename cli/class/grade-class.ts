@@ -82,13 +82,14 @@ export async function gradeClass(
   }
 }
 
-/** A term's summary grows with every assignment, so we don't repeat it for the same work. */
-function summaryToPrint({ summary, earlier, term, labSubmissions, dryRun, warning }: GradingPlan): readonly string[] {
-  if (dryRun || warning || !term.settings.hasTermGrade) return summary
+/** A term's summary grows with every assignment, so for the same work we only repeat the remarks. */
+function summaryToPrint(plan: GradingPlan): readonly string[] {
+  const { summary, remarks, earlier, term, labSubmissions, dryRun, warning } = plan
+  if (dryRun || warning || !term.settings.hasTermGrade || summary.length === remarks.length) return summary
   const known = new Set(earlier?.labSubmissions.map(({ digest }) => digest))
   const hasNewWork = labSubmissions.some(({ digest }) => !known.has(digest))
-  if (hasNewWork || summary.length === 0 || !isDeepStrictEqual(summary, earlier?.settings.summary)) return summary
-  return ['The notes on your files are the same as in the last run. To see them, add --dry-run.']
+  if (hasNewWork || !isDeepStrictEqual(summary, earlier?.settings.summary)) return summary
+  return ['The notes on your files are the same as in the last run. To see them all, add --dry-run.', ...remarks]
 }
 
 /** A shard discards other shards' work, so it must not write to another shard's directory. */

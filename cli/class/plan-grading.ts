@@ -28,7 +28,7 @@ import { countedLabSubmissions, gradeAssignments, type GradedAssignment } from '
 import { wordingFor } from './spell-option.ts'
 
 /** Everything that `class grade` needs in order to run. */
-export interface GradingPlan extends RunOptions, DownloadCheck, Pick<GradingDeclaration, 'answers'> {
+export interface GradingPlan extends RunOptions, DownloadCheck, Pick<GradingDeclaration, 'answers' | 'remarks'> {
   /** The class that was in the results directory when this plan was made. */
   readonly earlier: StoredTerm | undefined
   /** The class with this run's assignments and downloads. */
@@ -109,6 +109,7 @@ export async function planGrading(
     provisional,
     key,
     answers,
+    remarks: declaration.remarks,
     summary,
     warning: check.warning,
   }
