@@ -42,7 +42,7 @@ describe('merging copies of a class', () => {
     await two.set('ann', '66')
     await expect(merge(one, two.out)).rejects.toMatchObject({
       exitCode: 1,
-      fix: expect.stringContaining(`npx peerlab class set ann 03-gossip none --out ${two.out}`),
+      fix: expect.stringContaining(`npx peerlab class set ann 03-gossip none --out "${two.out}"`),
     })
     await two.set('ann', 'none')
     await merge(one, two.out)
