@@ -53,7 +53,7 @@ beforeAll(async () => {
   const { code, stdout, stderr } = await sweepInto('whole', '--jobs', '3')
   expect({ code, stdout }).toEqual({
     code: 0,
-    stdout: `Saved 300 runs to ${pathOf('whole')}.\nTo see the results, run: npx peerlab sweep merge ${pathOf('whole')}\n`,
+    stdout: `Saved 300 runs to ${pathOf('whole')}.\nTo see the results, run: npx peerlab sweep merge "${pathOf('whole')}"\n`,
   })
   expect(stderr).toContain('Gossip: 300 runs across 6 points with 50 seeds (1..50).\n  fanout: 1, 2, 3, 4, 5, 6\n')
   allLines = sorted('whole')

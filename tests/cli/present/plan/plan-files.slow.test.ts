@@ -89,7 +89,7 @@ describe('links', () => {
 
   test("a file outside the plan's directory isn't published, because plans get shared", () => {
     const other = basename(dirname(writePlan('', { 'grades.csv': 'Ann,100' })))
-    const { files, warnings } = read(`[Grades](../${other}/grades.csv)`)
+    const { files, warnings } = read(`[Grades](<../${other}/grades.csv>)`)
     expect(files.published.size).toBe(0)
     expect(warnings).toEqual([expect.stringMatching(/a\.md:2: The link to .* won't open/)])
   })
