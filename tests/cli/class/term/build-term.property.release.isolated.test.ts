@@ -1,17 +1,33 @@
 import { it, vi } from 'vitest'
-import { termGradebookCsv } from '../../../../cli/class/outputs/term-gradebook.ts'
-import { cases, fc } from '../../../support/fast-check.ts'
-import { checkTerm } from '../../support/edited-term.ts'
-import { randomTerm } from '../../support/random-term.ts'
+import { randomTerms } from '../../support/random-term.ts'
 
-// The property reads only grades and uploads, and most of a run would go to rendering pages.
+// The property reads only gradebooks, and most of a run would go to rendering pages.
 vi.mock('../../../../cli/class/outputs/render-pages.ts', () => ({ renderSummaryAndExams: () => new Map() }))
 
 vi.mock('../../../../cli/class/outputs/render-reports.ts', () => ({
-  renderReports: (_out, _stored, { term }) => [['gradebook.csv', termGradebookCsv(term)]],
+  renderReports: (_out, _stored, { term, assignments }) => [
+    ['gradebook.csv', termGradebookCsv(term)],
+    ...assignments.map(({ assignment, grades }) => [`${assignment.name}/gradebook.csv`, gradebookCsv(grades.all, [])]),
+  ],
 }))
 
-// After a change to how a term is built, set PEERLAB_PROPERTY_RUNS=4 to try 1,000 terms.
-it("gives a fresh class's grades in random terms, or leaves them empty and asks", async () => {
-  await fc.assert(fc.asyncProperty(randomTerm, checkTerm), { ...cases(250), endOnFailure: true })
-}, 3_600_000)
+// Much of the rest would go to reading the same manifests again.
+vi.mock('../../../../cli/grading/lab/manifest.ts', async (importOriginal) => {
+  const original = await importOriginal()
+  const manifests = original.readManifests()
+  return {
+    ...original,
+    readManifests: () => [...manifests],
+    readManifestsFor: (labs) => manifests.filter(({ id }) => labs.includes(id)),
+    findManifest: (name) => manifests.find(({ id }) => id === name) ?? original.findManifest(name),
+  }
+})
+
+// That mock has to be ready before any module that uses it loads.
+await import('../../../../cli/grading/lab/manifest.ts')
+const { gradebookCsv } = await import('../../../../cli/class/outputs/gradebook.ts')
+const { termGradebookCsv } = await import('../../../../cli/class/outputs/term-gradebook.ts')
+const { checkTerm } = await import('../../support/edited-term.ts')
+
+// After a change to how a term is built, set PEERLAB_PROPERTY_RUNS=4 to try 1,000 terms. To replay one, add -t 'term 17$'.
+it.each(randomTerms(250))('grades the uploads that it was shown, or asks, in term %i', (_, term) => checkTerm(term))

@@ -1,8 +1,5 @@
 import { it } from 'vitest'
-import { cases, fc } from '../../../support/fast-check.ts'
 import { checkTerm } from '../../support/edited-term.ts'
-import { randomTerm } from '../../support/random-term.ts'
+import { randomTerms } from '../../support/random-term.ts'
 
-it("gives a fresh class's grades after several edits, or leaves them empty and asks", async () => {
-  await fc.assert(fc.asyncProperty(randomTerm, checkTerm), { ...cases(6), endOnFailure: true })
-})
+it.each(randomTerms(6))('grades the uploads that it was shown, or asks, in term %i', (_, term) => checkTerm(term))

@@ -1,0 +1,72 @@
+/** Follows "How grades are computed" in docs/grading.md, without any of Peerlab's code. */
+import { taskPoints } from './lab-uploads.ts'
+import { letterScales } from './random-term.ts'
+import type { TermModel } from './term-model.ts'
+
+const sum = (values: number[]): number => values.reduce((a, b) => a + b, 0)
+const round = (value: number): number => Math.round(value * 100 + 1e-7) / 100
+const weightOf = (parts): number => sum(parts.map(({ weight }) => weight))
+const meanOf = (parts): number => sum(parts.map(({ weight, percent }) => weight * percent)) / weightOf(parts)
+
+/**
+ * Returns a student's cells in the term's gradebook, and the percentages in each file to import. A question about
+ * them either leaves out its assignment, or keeps the grade from before the uploads whose time is in doubt.
+ */
+export function expectedGrades(model: TermModel, student: number, questions) {
+  const { freeDays, dropLowest, letters } = model.rules
+  const counted = model.listed.flatMap((each) => {
+    const question = questions.find(({ assignment }) => assignment === each)
+    if (each.excused === student || question?.isPending) return []
+    return { ...each, keepsEarlier: question !== undefined || model.needsAnyway }
+  })
+  let best
+  // The first of equal choices wins, so these loops are in the order of the manual's tie-breakers.
+  for (let spent = 0; spent <= freeDays; spent++) {
+    for (let first = spent; first >= 0; first--) {
+      const parts = counted.flatMap((each) => gradePart(model, each, student, each.index === 0 ? first : spent - first))
+      const labs = parts.filter(({ kind }) => kind === 'labs')
+      const others = parts.filter(({ kind }) => kind !== 'labs')
+      const kept = { weight: weightOf(labs), percent: Math.max(...labs.map(({ percent }) => percent)) }
+      const grade = meanOf(dropLowest > 0 && labs.length > 1 ? [kept, ...others] : parts)
+      if (best === undefined || grade > best.grade + 1e-9) best = { grade, parts }
+    }
+  }
+  if (best.parts.length === 0) return { cells: {}, imports: {} }
+  const grade = round(best.grade)
+  const [letter] = Object.entries(letterScales[letters]).find(([, lowest]) => lowest <= grade)
+  const cells = { grade, letter }
+  const imports = { 'gradebook-canvas.csv': [grade], 'letters-canvas.csv': [letter] }
+  for (const { name, percent, scores } of best.parts) {
+    cells[name] = round(percent)
+    imports[`${name}/gradebook-canvas.csv`] = scores
+  }
+  return { cells, imports }
+}
+
+/** A score is undefined if the student submitted nothing, which counts as 0 but isn't imported. */
+function gradePart(model: TermModel, assignment, student: number, lateDays: number) {
+  const { kind, name, weight, rows, manualGrades } = assignment
+  const { result, isRemoved } = rows[student]
+  const percent = isRemoved ? undefined : (100 * result) / (kind === 'exam' ? 6 : 10)
+  const scores = kind === 'labs' ? labScores(model, assignment, student, lateDays) : [percent]
+  scores[0] = manualGrades[student] ?? scores[0]
+  const isEmptyExam = kind === 'exam' && model.enrolled.every((each) => rows[each].isRemoved)
+  if (scores[0] === undefined && (kind === 'grades' || isEmptyExam)) return []
+  return { kind, name, weight, scores, percent: sum(scores.map((score) => score ?? 0)) / scores.length }
+}
+
+function labScores(model: TermModel, assignment, student: number, lateDays: number): (number | undefined)[] {
+  const { work, extended, keepsEarlier } = assignment
+  const deadline = work.dueHour + 24 * (lateDays + (extended === student ? 2 : 0))
+  const versions = work.shown
+    .versions(model.teamOf(assignment, student))
+    .filter(({ isInDoubt }) => !(isInDoubt && keepsEarlier))
+  const scoreOf = ({ lab, passed, hour }): number => {
+    const daysLate = Math.max(0, Math.ceil((hour - deadline) / 24))
+    return round(sum(Object.values(taskPoints[lab]).slice(0, passed)) * Math.max(0, 1 - daysLate / 10))
+  }
+  return work.labs.map((lab) => {
+    const scores = versions.filter((version) => version.lab === lab).map(scoreOf)
+    return scores.length === 0 ? undefined : Math.max(...scores)
+  })
+}

@@ -1,0 +1,152 @@
+/** What the students really uploaded to a lab assignment, and the downloads that the instructor has made of it. */
+import { ShownUploads } from './shown-uploads.ts'
+
+/** The first tasks of each lab. */
+export const taskPoints = {
+  '03-gossip': { deliver: 10, spread: 15, once: 10, ttl: 10, fanout: 10, 'bad-input': 5 },
+  '04-partitions': { merge: 15, laws: 10, digest: 10, write: 5, heal: 10, restart: 10 },
+  '05-eclipse': { place: 10, groups: 10, secret: 5, restart: 10, dead: 5, choose: 10 },
+}
+
+class Download {
+  /** Each student's latest upload when the code was fetched, with its files' dates. */
+  rows = []
+  /** Each student's latest upload when the times were fetched. */
+  timed = []
+  /** Whether the instructor has emptied a student's time. */
+  isBlank = []
+  /** What the download calls each student. */
+  labels = []
+  isUnlisted = false
+  isDeleted = false
+  /** Its path in the last run, if that run listed it. */
+  gradedPath: string | undefined
+  path: string
+
+  constructor(path: string) {
+    this.path = path
+  }
+
+  timeOf(student: number): number | undefined {
+    const upload = this.timed[student]
+    return upload && !this.isBlank[student] ? upload.hour + upload.typo : undefined
+  }
+}
+
+/** Times are in hours since the first deadline. An action returns its line in the story, or nothing if it can't apply. */
+export class LabUploads {
+  uploads = [[], [], []]
+  downloads: Download[] = []
+  shown: ShownUploads
+  hasSwapped = false
+  #isCopied = false
+  #fileId = 9000
+
+  constructor({ platform, labs, dueHour, hasTimes }) {
+    Object.assign(this, { platform, labs, dueHour, hasTimes })
+    this.shown = new ShownUploads(platform)
+  }
+
+  get listed(): Download[] {
+    return this.downloads.filter(({ isUnlisted }) => !isUnlisted)
+  }
+
+  /** Peerlab may only ask about students whose code and time haven't arrived together. */
+  mayAsk(students: number[]): boolean {
+    const isPartial = ({ rows, timed }): boolean => students.some((each) => rows[each]?.upload !== timed[each])
+    return (this.hasTimes && this.listed.some(isPartial)) || this.shown.versions(students).some(({ mayAsk }) => mayAsk)
+  }
+
+  upload({ student, source, result, skippedLab }, hour: number): string {
+    const own = this.uploads[student]
+    const id = (this.#fileId += 10)
+    const labs = this.labs.filter((_, i) => this.labs.length === 1 || i !== skippedLab)
+    const written = labs.map((lab, i) => [lab, { version: `v${id}`, passed: i === 0 ? result : 7 - result }])
+    const reused = { same: own.at(-1), earlier: own.at(-2), copied: this.uploads[0].at(-1) }[source]
+    const code = { ...(this.platform === 'git' && own.at(-1)?.code), ...(reused?.code ?? Object.fromEntries(written)) }
+    own.push({ id, attempt: own.length, hour, typo: 0, code })
+    const files = Object.entries(code).map(([lab, { version, passed }]) => `${lab} ${version} (${passed} tasks)`)
+    return `uploads ${files.join(', ')} at hour ${hour}`
+  }
+
+  /** Overwrites the newest download, or lists a new one, whose times start as a copy of the last one's. */
+  fetch({ parts, isNew }, hour: number, newPath: string): string {
+    const last = this.downloads.at(-1)
+    const isAdded = last === undefined || last.isUnlisted || (isNew && parts !== 'times')
+    if (isAdded) this.downloads.push(Object.assign(new Download(newPath), { timed: [...(last?.timed ?? [])] }))
+    const download = this.downloads.at(-1)
+    const latest = this.uploads.map((own) => own.at(-1))
+    const hasTimes = this.hasTimes && parts !== 'code'
+    const hasCode = isAdded || !hasTimes || parts === 'both'
+    if (hasTimes) download.timed = latest
+    if (hasTimes || isAdded) this.#restoreTimes()
+    if (hasCode) download.rows = latest.map((upload, i) => upload && this.#save(upload, download.rows[i], hour + i / 8))
+    if (hasCode && this.platform !== 'git') download.labels = []
+    const fetched = [hasCode && 'code', hasTimes && 'times'].filter(Boolean).join(' and ')
+    return `fetch the ${fetched} ${isAdded ? 'as' : 'over'} ${download.path} at hour ${hour}`
+  }
+
+  /** Types the time in every file that has it. A second edit corrects the first. */
+  retype({ student, typo }): string | undefined {
+    if (this.platform === 'moodle') return undefined
+    if (!this.hasTimes) for (const each of this.downloads) each.timed = each.rows.map((row) => row?.upload)
+    this.hasTimes = true
+    this.#restoreTimes()
+    const { timed, rows } = this.listed.at(-1) ?? new Download('')
+    const upload = timed.find((each) => each?.typo) ?? timed[student]
+    if (upload === undefined || !rows.some((row) => row?.upload === upload)) return 'type the times'
+    upload.typo = upload.typo === 0 ? typo : 0
+    return `type the times, with hour ${upload.hour + upload.typo} for the upload at hour ${upload.hour}`
+  }
+
+  /** Deleting one download while adding or moving another would look like a move, so a run has to come between. */
+  delete(position: number): string | undefined {
+    const download = this.listed.at(position)
+    if (download === undefined || this.listed.some(({ path, gradedPath }) => path !== gradedPath)) return undefined
+    this.downloads = this.downloads.filter((each) => each !== download)
+    download.isDeleted = true
+    return `delete ${download.path}`
+  }
+
+  /** A download that was moved and unlisted at once would look deleted. */
+  toggleListing(position: number): string | undefined {
+    const download = this.downloads.find(({ isUnlisted }) => isUnlisted) ?? this.downloads.at(position)
+    const canUnlist = this.listed.length > 1 && download.path === download.gradedPath
+    if (!download?.isUnlisted && !canUnlist) return undefined
+    download.isUnlisted = !download.isUnlisted
+    return `${download.isUnlisted ? 'unlist' : 'list'} ${download.path}`
+  }
+
+  /** Two students' only uploads turn out to have been in each other's directories. */
+  swap(a: number, b: number): string | undefined {
+    const [download, ...others] = this.downloads
+    const codes = this.uploads.flat().map(({ code }) => JSON.stringify(code))
+    const isOnly = (student: number): boolean => this.uploads[student].length === 1 && download?.rows[student]
+    if (this.platform !== 'git' || others.length > 0 || new Set(codes).size < codes.length) return undefined
+    if (!isOnly(a) || !isOnly(b) || download.path !== download.gradedPath || this.#isCopied) return undefined
+    for (const list of [this.uploads, download.rows, download.timed]) [list[a], list[b]] = [list[b], list[a]]
+    for (const student of [a, b]) this.shown.forget(student)
+    Object.assign(download, { labels: [], isBlank: [] })
+    this.hasSwapped = true
+    return 'swaps directories with the next student'
+  }
+
+  /** Copying the class gives every file a new date. */
+  copy(hour: number): void {
+    if (this.hasSwapped) return
+    this.#isCopied = true
+    for (const row of this.downloads.flatMap(({ rows }) => rows).filter(Boolean))
+      for (const lab of Object.keys(row.dates)) row.dates[lab] = hour
+  }
+
+  #restoreTimes(): void {
+    for (const download of this.downloads) download.isBlank = []
+  }
+
+  /** A pull only touches the files that have changed. */
+  #save(upload, before, hour: number) {
+    const isKept = (lab: string): boolean => this.platform === 'git' && before?.upload.code[lab] === upload.code[lab]
+    const dates = Object.keys(upload.code).map((lab) => [lab, isKept(lab) ? before.dates[lab] : hour])
+    return { upload, dates: Object.fromEntries(dates) }
+  }
+}

@@ -1,0 +1,267 @@
+/** Writes a random term's files, runs Peerlab on them, and reads the results. */
+import assert from 'node:assert/strict'
+import { existsSync, readFileSync, renameSync, rmSync, utimesSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse } from 'csv-parse/sync'
+import { gradeClass } from '../../../cli/class/grade-class.ts'
+import { planGrading } from '../../../cli/class/plan-grading.ts'
+import { setManualGrade } from '../../../cli/class/set-grade.ts'
+import { withdraw } from '../../../cli/class/withdraw.ts'
+import { CliError } from '../../../cli/shared/failure.ts'
+import { captureOutput, keywordGrader, writeFiles } from './class.ts'
+import { freezeSheets, sheetOf } from './exam-sheets.ts'
+import { taskPoints } from './lab-uploads.ts'
+import { letterScales } from './random-term.ts'
+import type { TermModel } from './term-model.ts'
+
+const fileNames = { '03-gossip': 'gossip', '04-partitions': 'store', '05-eclipse': 'peer-table' }
+const exportNames = { '03-gossip': 'Gossip', '04-partitions': 'AntiEntropy', '05-eclipse': 'PeerTable' }
+const keys = { 2: 'AAAAAA', 3: 'BBBBBB' }
+const due = Date.UTC(2026, 10, 2)
+const now = Date.UTC(2027, 0, 1)
+const dateOf = (hour: number): Date => new Date(due + hour * 3_600_000)
+const moodleTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeStyle: 'short', timeZone: 'UTC' })
+const csv = (rows: unknown[][]): string => rows.map((row) => row.join()).join('\n')
+
+/** A gradebook on Canvas, with each student's cells by their position. */
+export class Canvas {
+  readonly columns = ['Gossip (1)', 'Partitions (2)', 'Eclipse (3)', 'Letter grade (4)'].map((header) => ({
+    header,
+    max: 100,
+    cells: [],
+  }))
+
+  /** Canvas keeps a letter as the points at the top of its range. */
+  importFiles(uploads, letters): void {
+    const bounds = Object.values(letters) as number[]
+    const points = Object.fromEntries(Object.keys(letters).map((letter, i) => [letter, (bounds[i - 1] ?? 101) - 1]))
+    for (const { header, max, cells } of Object.values(uploads).flat()) {
+      const isNamed = (column): boolean => column.header === header || column.header.startsWith(`${header} (`)
+      if (!this.columns.some(isNamed))
+        this.columns.push({ header: `${header} (${this.columns.length + 1})`, max, cells: [] })
+      const column = this.columns.find(isNamed)
+      for (const [i, cell] of cells.entries()) if (cell) column.cells[i] = Number(points[cell] ?? cell).toFixed(2)
+    }
+  }
+}
+
+export class ClassDirectory {
+  readonly names = { 'class file': 'class.yaml', roster: 'roster.csv', results: 'grades' }
+  #directory: string
+  readonly #model: TermModel
+  readonly #canvas: Canvas | undefined
+
+  constructor(directory: string, model: TermModel, canvas: Canvas | undefined) {
+    this.#directory = directory
+    this.#model = model
+    this.#canvas = canvas
+  }
+
+  at(...path: string[]): string {
+    return join(this.#directory, ...path)
+  }
+
+  move(target: string): void {
+    const name = this.#model.newName()
+    if (target in this.names) {
+      const renamed = this.names[target].replace(/^\w+/, name)
+      renameSync(this.at(this.names[target]), this.at(renamed))
+      this.names[target] = renamed
+      return
+    }
+    renameSync(this.#directory, this.at('..', name))
+    this.#directory = this.at('..', name)
+  }
+
+  freezeSheets(): void {
+    for (const [i, { kind, name, isRemoved }] of this.#model.assignments.entries()) {
+      if (kind !== 'exam' || isRemoved) continue
+      freezeSheets(
+        { out: this.at('grades'), name },
+        ...this.#model.students.map((student) => sheetOf(student, keys[i])),
+      )
+    }
+  }
+
+  setManualGrade({ assignment: i, student, tenths }): void {
+    const { students, assignments } = this.#model
+    const { kind, name, outOf, work, manualGrades, isRemoved } = assignments[i]
+    if (students[student].isRemoved || isRemoved) return
+    const lab = work?.labs[0] ?? name
+    const max = kind === 'grades' ? outOf : 100
+    const request = { student: students[student].id, lab, points: `${(tenths * max) / 10}`, why: 'appeal' }
+    setManualGrade(captureOutput().context, { ...request, out: this.at(this.names.results) }, now)
+    manualGrades[student] = 10 * tenths
+    this.#model.tell({ assignment: i, student, what: `gets a manual grade of ${10 * tenths}%` })
+  }
+
+  /** Answers the questions about swapped uploads, and returns whether there were any. */
+  withdrawSwapped(output: string): boolean {
+    const [, lab, student] = /each other's earlier code.*\n +(\S+): .*\((\w+)\)/.exec(output) ?? []
+    if (student === undefined) return false
+    withdraw(captureOutput().context, { student, lab, out: this.at(this.names.results) })
+    const { work } = this.#model.assignments.find((each) => each.work.labs.includes(lab))
+    assert(work.hasSwapped, 'Peerlab asked about uploads that were never swapped.')
+    // Withdrawn work takes its stored owner with it, so the files have to give it again.
+    for (const each of this.#model.enrolled) work.downloads[0].labels[each] = undefined
+    return true
+  }
+
+  /** Writes the files, and grades them with a fake grader. */
+  async grade(
+    steps: string[] = [],
+    asked: string[] = [],
+  ): Promise<{ exitCode: number; output: string; hasStopped?: true }> {
+    if (steps.includes('update the files')) this.#model.updateReferences()
+    this.#writeFiles(steps, asked)
+    const { context, said } = captureOutput()
+    try {
+      const plan = await planGrading({ submissions: this.at(this.names['class file']), jobs: '1' }, now)
+      // Among three students, two are enough to trigger the warnings about most of the class.
+      await gradeClass(context, { ...plan, warning: undefined }, () => keywordGrader())
+      return { exitCode: Number(process.exitCode ?? 0), output: said() }
+    } catch (error) {
+      if (!(error instanceof CliError)) throw error
+      return { exitCode: error.exitCode, output: `${error.message}\n${error.fix}`, hasStopped: true }
+    } finally {
+      process.exitCode = undefined
+    }
+  }
+
+  /** Returns the grade columns of each file to import, with their cells by the students' positions. */
+  readImports(): Record<string, { header: string; max: number; cells: string[] }[]> {
+    const paths = this.#model.listed.map(({ name }) => `${name}/gradebook-canvas.csv`)
+    const imports = [...paths, 'gradebook-canvas.csv', 'letters-canvas.csv'].map((path) => {
+      const [points = {}, ...rows] = this.readCsv(path)
+      const headers = Object.keys(points).filter((header) => Number(points[header]) > 0)
+      const cellsOf = (header) => this.#model.students.map(({ id }) => rows.find(({ ID }) => ID === id)?.[header])
+      return [path, headers.map((header) => ({ header, max: Number(points[header]), cells: cellsOf(header) }))]
+    })
+    return Object.fromEntries(imports)
+  }
+
+  readCsv(name: string): Record<string, string>[] {
+    const path = this.at(this.names.results, name)
+    return existsSync(path) ? parse(readFileSync(path), { columns: true, bom: true }) : []
+  }
+
+  #writeFiles(steps: string[], asked: string[]): void {
+    const { assignments, rules, settled } = this.#model
+    rmSync(this.at('files'), { recursive: true, force: true })
+    for (const assignment of this.#model.listed)
+      for (const download of assignment.work?.downloads ?? []) this.#writeDownload(assignment, download)
+    const entries = assignments.flatMap((assignment, i) => {
+      if (assignment.isRemoved) return []
+      const hasRecords = assignment.kind === 'exam' || assignment.manualGrades.length > 0
+      const answer = hasRecords ? settled.names[i] : 'none'
+      const formerly = asked.includes(assignment.name) ? answer : undefined
+      return [[assignment.name, { ...this.#writeAssignment(assignment, i), formerly }]]
+    })
+    const classFile = {
+      roster: this.names.roster,
+      out: this.names.results,
+      timeZone: 'UTC',
+      late: { rate: '10%/day', freeDays: rules.freeDays },
+      dropLowest: rules.dropLowest,
+      letters: letterScales[rules.letters],
+      assignments: Object.fromEntries(entries),
+    }
+    const files = { [this.names.roster]: this.#roster(steps), [this.names['class file']]: JSON.stringify(classFile) }
+    writeFiles(this.#directory, files)
+  }
+
+  #roster(steps: string[]): string {
+    const { students, settled } = this.#model
+    const columns = this.#canvas?.columns ?? []
+    const rows = students.flatMap(({ id, name, email, isRemoved }, i) => {
+      const before = settled.students[i]
+      // The guide asks for "formerly" if everything changes at once.
+      const isUnrecognizable = id !== before.id && name !== before.name && email !== before.email
+      const isAnswered = isUnrecognizable || steps.includes('formerly')
+      const formerly = isAnswered ? `${before.id}${steps.includes('confirmed') ? ' confirmed' : ''}` : ''
+      return isRemoved ? [] : [[name, id, 'A', email, formerly, ...columns.map(({ cells }) => cells[i])]]
+    })
+    if (this.#canvas === undefined) return csv([['name', 'id', 'room', 'email', 'formerly'], ...rows])
+    const header = ['Student', 'ID', 'Section', 'Email', 'formerly', ...columns.map((column) => column.header)]
+    return csv([header, ['Points Possible', '', '', '', '', ...columns.map(({ max }) => max)], ...rows])
+  }
+
+  #writeAssignment(assignment, i: number): object {
+    const { kind, path, namedBy, outOf, weight, rows, known, work } = assignment
+    const { students, enrolled, needsAnyway } = this.#model
+    for (const student of enrolled) known[student] ??= { ...students[student] }
+    const labelsOf = (...all: number[]): string[] =>
+      all.filter((student) => enrolled.includes(student)).map((student) => known[student][namedBy])
+    const writeResults = (header: string, cellsOf): string => {
+      const present = enrolled.filter((student) => !rows[student].isRemoved)
+      const lines = present.map((student) => [...labelsOf(student), ...cellsOf(rows[student].result)])
+      return this.#writeCsv(path, [[namedBy, header], ...lines])
+    }
+    const common = { weight, excused: labelsOf(assignment.excused) }
+    if (kind === 'grades')
+      return { ...common, outOf, grades: writeResults('grade', (result) => [(result * outOf) / 10]) }
+    if (kind === 'exam') {
+      const answersOf = (result: number): string => keys[i].slice(0, result).padEnd(6, 'E')
+      return { ...common, exam: '03-gossip', answers: writeResults('q1,q2,q3,q4,q5,q6', answersOf) }
+    }
+    const listed = work.listed.length > 0 ? work.listed : undefined
+    return {
+      ...common,
+      labs: work.labs,
+      due: dateOf(work.dueHour).toISOString(),
+      submissions: listed?.map((download) => `files/${download.path}`),
+      roster: work.hasTimes ? listed?.map((download) => this.#writeTimes(assignment, download)) : undefined,
+      extensions: Object.fromEntries(labelsOf(assignment.extended).map((label) => [label, '2 days'])),
+      groups: assignment.hasTeam ? { red: labelsOf(0, 1) } : {},
+      anyway: needsAnyway,
+    }
+  }
+
+  #writeCsv(name: string, rows: unknown[][]): string {
+    writeFiles(this.#directory, { [`files/${name}.csv`]: csv(rows) })
+    return `files/${name}.csv`
+  }
+
+  #writeTimes({ index, known, work }, download): string {
+    const rows = this.#model.enrolled.map((student) => {
+      const { id, name, email } = known[student]
+      const hour = download.timeOf(student)
+      const date = hour === undefined ? undefined : dateOf(hour)
+      if (work.platform !== 'moodle') return { id, handed_in: date?.toISOString() }
+      return {
+        Identifier: `Participant 5${index}${student}`,
+        'Full name': name,
+        'Email address': email,
+        Status: date ? 'Submitted for grading' : 'No submission',
+        Grade: '',
+        'Last modified (submission)': date ? `"${moodleTime.format(date).replace(' at', ',')}"` : '-',
+        'Last modified (grade)': '-',
+      }
+    })
+    return this.#writeCsv(`${download.path}-times-${index}`, [Object.keys(rows[0]), ...rows.map(Object.values)])
+  }
+
+  #writeDownload(assignment, download): void {
+    const { index, work } = assignment
+    for (const [student, { upload, dates } = {}] of download.rows.entries()) {
+      const label = upload && this.#model.labelUpload(assignment, download, student)
+      if (!label) continue
+      const sortName = label.name.toLowerCase().split(' ').toReversed().join('')
+      const late = upload.hour > work.dueHour ? '_LATE' : ''
+      const suffix = upload.attempt > 0 ? `-${upload.attempt}` : ''
+      for (const [i, [lab, { version, passed }]] of Object.entries(upload.code).entries()) {
+        const name = {
+          canvas: `${sortName}${late}_${label.id}_${index + 1}${upload.id + i}_${fileNames[lab]}${suffix}`,
+          moodle: `${label.name}_5${index}${student}_assignsubmission_file_/${fileNames[lab]}`,
+          git: `${label.directory}/labs/${lab}/${fileNames[lab]}`,
+        }[work.platform]
+        const path = `files/${download.path}/${name}.ts`
+        const tasks = Object.keys(taskPoints[lab]).slice(0, passed)
+        writeFiles(this.#directory, {
+          [path]: `export class ${exportNames[lab]} { ${version} = '${tasks.join(' ')}' }`,
+        })
+        utimesSync(this.at(path), dateOf(dates[lab]), dateOf(dates[lab]))
+      }
+    }
+  }
+}
