@@ -82,11 +82,12 @@ export function readOldClass(database: DatabaseSync): OldClass {
   const work = oldWork.map(({ upload: hash, replaces: _replaces, ...each }): LabSubmission => {
     const assignment = oldAssignments?.filter((old) => old.kind === 'labs').find(({ labs }) => labs.includes(each.lab))
     const origin = (assignment?.origins ?? origins).findLast(({ submission }) => submission === uploadName(each))
-    const { download, returnTo, owners = [] } = origin ?? {}
+    const { returnTo, owners = [] } = origin ?? {}
+    const download = each.supersededBy === undefined ? origin?.download : undefined
     const upload = hash === undefined ? {} : describeUpload(uploads.get(hash)!, assignment?.settings.labs ?? [])
     const digest = digests.get(workKey(each))
     // The origins start with the last run's last download. We don't know which others it listed.
-    const isListed = each.supersededBy === undefined && download === (assignment?.origins ?? origins)[0]?.download
+    const isListed = download !== undefined && download === (assignment?.origins ?? origins)[0]?.download
     const place = { download, returnTo, ...(!isListed && { isArchived: true as const }) }
     return { ...each, ...place, owners: owners.map(toOwner), upload, digest }
   })

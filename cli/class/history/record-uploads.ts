@@ -6,6 +6,8 @@ import { fileDateToleranceMs, hasGivenTime, haveSameTime, mayBeSameUpload } from
 export interface RecordOptions {
   /** Whether a stored upload is in a download that this run doesn't read, so that nothing can correct it. */
   readonly isElsewhere: (upload: LabSubmission) => boolean
+  /** Whether the instructor has yet to say who its owner is. */
+  readonly isInQuestion: (upload: LabSubmission) => boolean
   /** In ms since 1970. */
   readonly now: number
 }
@@ -35,12 +37,15 @@ export function recordUploads(
       uploads = uploads.map((each) => (gotTimeOf(each, shown) ? withFormerTime(each) : each))
       if (uploads.some((each) => holdsTimeOf(each, shown))) upload = withDoubt(upload, options.now)
     }
-    uploads[record === undefined ? uploads.length : stored.indexOf(record)] = upload
+    if (record !== undefined) uploads[stored.indexOf(record)] = upload
+    else uploads.push(options.isInQuestion(shown) ? { ...upload, isProvisional: true } : upload)
   }
-  // A correction also applies to the upload's copies in downloads that have been deleted.
+  // A correction also applies to the upload's copies whose download or row has been deleted.
+  const timed = listed.filter(hasGivenTime).flatMap((shown) => records.get(shown) ?? [])
   return uploads.map((upload, i) => {
-    if (!upload.isArchived || options.isElsewhere(upload)) return upload
-    const copy = [...records.values()].find((record) => isCopy(stored[i]!, record))
+    const before = stored[i]
+    if (before === undefined || timed.includes(before) || options.isElsewhere(upload)) return upload
+    const copy = timed.find((record) => isCopy(before, record))
     return copy === undefined ? upload : { ...upload, firstSubmitted: uploads[stored.indexOf(copy)]!.firstSubmitted }
   })
 }
@@ -61,9 +66,12 @@ function findRecords(
   { isElsewhere }: RecordOptions,
 ): Map<LabSubmission, LabSubmission> {
   const isInPlace = (record: LabSubmission, shown: LabSubmission): boolean => record.download === shown.download
+  // A download may have been renamed since the last run, and early releases didn't record every upload's download.
+  const mayHaveMoved = (record: LabSubmission): boolean => !record.isArchived || record.download === undefined
   const isUndated = (shown: LabSubmission): boolean => !hasGivenTime(shown)
   const isCorrection = (record: LabSubmission, shown: LabSubmission): boolean => {
-    if (isUndated(shown) || stored.some((each) => holdsTimeOf(each, shown) && !gotTimeOf(each, shown))) return false
+    if (isUndated(shown) || haveSameTime(record, shown)) return false
+    if (stored.some((each) => holdsTimeOf(each, shown) && !gotTimeOf(each, shown))) return false
     // If other code has come in between, the student has gone back to this version.
     const isLatest = stored.every((each) => each.isArchived) ? record === stored.at(-1) : !record.isArchived
     const lacksTime = !hasGivenTime(record) || record.firstSubmitted!.latest !== undefined
@@ -72,9 +80,9 @@ function findRecords(
   const rules: (typeof isInPlace)[] = [
     (record, shown) => isInPlace(record, shown) && haveSameTime(record, shown),
     (record, shown) => isInPlace(record, shown) && isCorrection(record, shown),
-    (record, shown) => haveSameTime(record, shown),
+    (record, shown) => mayHaveMoved(record) && haveSameTime(record, shown),
     (record, shown) => isInPlace(record, shown) && isUndated(shown),
-    (record, shown) => isCorrection(record, shown) || isUndated(shown),
+    (record, shown) => isCorrection(record, shown) || (mayHaveMoved(record) && isUndated(shown)),
   ]
   const records = new Map<LabSubmission, LabSubmission>()
   for (const rule of rules) {

@@ -1,6 +1,7 @@
 import type { Student } from '../roster/student.ts'
 import { codeKey, toOwner, type LabSubmission } from '../submissions/lab-submission.ts'
 import { matchNames } from '../submissions/match-students.ts'
+import { mayBeSameUpload } from '../submissions/upload.ts'
 import type { DeclaredLabs, DeclaredSettings } from '../term/declaration.ts'
 import { ownerFinder } from './follow-students.ts'
 import { correctGoneUpload, recordUploads } from './record-uploads.ts'
@@ -21,21 +22,27 @@ export function updateUploads(
 ): AssignmentUploads {
   const roster = settings.roster ?? []
   const listed = downloads.flat()
-  const stored = earlier.map((each): LabSubmission => (isUnlisted(each) ? { ...each, state: 'unlisted' } : each))
+  const isReadAgain = (work: LabSubmission): boolean =>
+    listed.some((each) => each.download === work.download && mayBeSameUpload(work, each))
+  const stored = earlier
+    .filter((each) => !(each.isProvisional && isReadAgain(each)))
+    .map((each): LabSubmission => (isUnlisted(each) ? { ...each, state: 'unlisted' } : each))
   const findOwners = ownerFinder(roster)
   const withOwners = ownerUpdater([...stored, ...listed], downloads.at(-1) ?? [], roster)
-  const ownerOf = (work: LabSubmission): string => withOwners(work).owners![0]?.id ?? `/${work.submission}`
+  const ownerOf = (work: LabSubmission): string => findOwners(withOwners(work))[0]?.id ?? `/${work.submission}`
   const isElsewhere = (work: LabSubmission): boolean => isFromEarlierDownload(work) || work.state === 'unlisted'
   const replaceable = stored.filter((work) => !isFromEarlierDownload(work))
   const reread = findRereadDownloads(replaceable, listed)
-  const acquired = findAcquired(stored, listed, ownerOf)
+  const isInQuestion = (work: LabSubmission): boolean => findOwners(work).some(({ mightBe }) => mightBe !== undefined)
+  const acquired = findAcquired(stored, listed, ownerOf).filter((work) => !isInQuestion(work))
   const deadline = { ...settings, timeZone, freeDays: rules?.freeDays ?? 0 }
 
+  const options = { isElsewhere, isInQuestion, now }
   const keyOf = (work: LabSubmission): string => `${work.lab} ${ownerOf(work)}`
   const storedByKey = Map.groupBy(stored, keyOf)
   const listedByKey = Map.groupBy(listed, keyOf)
   const byStudent = [...new Set([...storedByKey.keys(), ...listedByKey.keys()])].map((key) => {
-    const recorded = recordUploads(storedByKey.get(key) ?? [], listedByKey.get(key) ?? [], { isElsewhere, now })
+    const recorded = recordUploads(storedByKey.get(key) ?? [], listedByKey.get(key) ?? [], options)
     const last = recorded.at(-1)!
     const hasRosterRow = reread.has(last.download) && last.download === listed.at(-1)?.download
     const corrected = hasRosterRow ? correctGoneUpload(recorded, findOwners(last)[0]) : recorded

@@ -27,7 +27,7 @@ export function isSetAside({ state }: LabSubmission): boolean {
 
 /** @param uploads one student's, for one lab, in the order in which we first saw them */
 export function withStates(uploads: readonly LabSubmission[], inputs: StateInputs): LabSubmission[] {
-  const placed = uploads.map((upload) => ({ ...upload, state: stateByPlace(upload, inputs) }))
+  const placed = uploads.map((upload) => ({ ...upload, state: stateByPlace(upload, uploads, inputs) }))
   return placed.map((upload) => ({ ...upload, state: stateByTime(upload, placed, inputs) ?? upload.state }))
 }
 
@@ -41,17 +41,20 @@ export function countedUploads(uploads: readonly LabSubmission[]): LabSubmission
   })
 }
 
-function stateByPlace(upload: LabSubmission, inputs: StateInputs): UploadState {
+function stateByPlace(upload: LabSubmission, own: readonly LabSubmission[], inputs: StateInputs): UploadState {
   const { roster, reread } = inputs
   if (!upload.isArchived) return 'listed'
+  const isStillOwn = own.some((each) => !each.isArchived && codeKey(each) === codeKey(upload))
+  if (upload.state === 'moved' && isStillOwn) return 'gone'
   if (isSetAside(upload)) return upload.state!
   const isUnanswered = roster.length > 0 && ownerFinder(roster)(upload).every(({ submission }) => submission === '')
-  if (upload.state === 'disputed' && isUnanswered) return 'disputed'
+  if (upload.state === 'disputed' && isUnanswered && !isStillOwn) return 'disputed'
   if (!reread.has(upload.download)) return 'gone'
   // The instructor can answer a question about an upload by deleting or renaming it.
   const isUnmatched = roster.length > 0 && (upload.owners ?? []).length === 0
   const isEmpty = upload.missing !== undefined && upload.challenge === undefined
   if (isUnmatched || isEmpty) return 'replaced'
+  if (isStillOwn) return 'gone'
   if (hasMoved(upload, inputs)) return 'moved'
   return isUnanswered && isSwapped(upload, inputs) ? 'disputed' : 'gone'
 }
@@ -65,11 +68,10 @@ function hasMoved(upload: LabSubmission, { stored, acquired, ownerOf }: StateInp
   return isUnique && acquired.some((copy) => hasDate(copy) && codeKey(copy) === codeKey(upload))
 }
 
-/** Misnamed uploads look just like resubmissions of each other's code. An owner who is in question may have any upload. */
-function isSwapped(upload: LabSubmission, { roster, acquired, ownerOf }: StateInputs): boolean {
-  const isOwnerInQuestion = ownerFinder(roster)(upload).length === 0
-  const received = acquired.filter((each) => isOwnerInQuestion || ownerOf(each) === ownerOf(upload))
-  return received.some(({ lab }) => lab === upload.lab) && acquired.map(codeKey).includes(codeKey(upload))
+/** Misnamed uploads look just like resubmissions of each other's code. */
+function isSwapped(upload: LabSubmission, { acquired, ownerOf }: StateInputs): boolean {
+  const hasOtherCode = acquired.some((each) => each.lab === upload.lab && ownerOf(each) === ownerOf(upload))
+  return hasOtherCode && acquired.map(codeKey).includes(codeKey(upload))
 }
 
 /** Returns undefined unless the upload came with another one's time, and that still matters. */

@@ -72,6 +72,8 @@ export interface LabSubmission {
   readonly upload?: { readonly [lab: string]: string }
   /** Set if it comes from the database, because none of the run's downloads has it. */
   readonly isArchived?: true
+  /** Set if we first saw it while its owner was in question, so the next run that reads it records it afresh. */
+  readonly isProvisional?: true
   readonly state?: UploadState
   /** Set on an earlier version, whose own `submission` has a suffix. It names the submission that it's a version of. */
   readonly supersededBy?: string

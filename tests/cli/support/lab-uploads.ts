@@ -18,7 +18,6 @@ class Download {
   /** What the download calls each student. */
   labels = []
   isUnlisted = false
-  isDeleted = false
   /** Its path in the last run, if that run listed it. */
   gradedPath: string | undefined
   path: string
@@ -73,7 +72,8 @@ export class LabUploads {
   fetch({ parts, isNew }, hour: number, newPath: string): string {
     const last = this.downloads.at(-1)
     const isAdded = last === undefined || last.isUnlisted || (isNew && parts !== 'times')
-    if (isAdded) this.downloads.push(Object.assign(new Download(newPath), { timed: [...(last?.timed ?? [])] }))
+    if (isAdded)
+      this.downloads.push(Object.assign(new Download(newPath), { timed: [...(last?.timed ?? this.#deletedTimes)] }))
     const download = this.downloads.at(-1)
     const latest = this.uploads.map((own) => own.at(-1))
     const hasTimes = this.hasTimes && parts !== 'code'
@@ -104,7 +104,6 @@ export class LabUploads {
     const download = this.listed.at(position)
     if (download === undefined || this.listed.some(({ path, gradedPath }) => path !== gradedPath)) return undefined
     this.downloads = this.downloads.filter((each) => each !== download)
-    download.isDeleted = true
     return `delete ${download.path}`
   }
 

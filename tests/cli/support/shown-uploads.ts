@@ -5,15 +5,15 @@
  * 1. A typed time that arrives before its code looks like a correction, until that code arrives with it.
  * 2. Code and a time that are both new look like one upload, even if the student uploaded between the two fetches.
  * 3. Without a file ID, the same code twice in a row looks like one upload, so a new typed time corrects it.
- * 4. If a time moves later (a correction, or case 3) and then only the code changes, the time looks like that code's.
+ * 4. If a time moves later (a correction, or case 3) and then only the code changes, the time looks like that code's,
+ *    unless the earlier code's file dates show that it was fetched after that time.
  * 5. If the code for a time in case 2 arrives after all, only the code has changed, so Peerlab may ask.
  */
 import { isDeepStrictEqual } from 'node:util'
 
-/** Work that has gone from every download still counts. */
-function isUnlisted({ downloads }): boolean {
-  const existing = downloads.filter(({ isDeleted }) => !isDeleted)
-  return existing.length > 0 && existing.every((each) => each.isUnlisted)
+/** Work that has gone from one download counts, even if another that has it is unlisted. */
+function isUnlisted({ downloads, overwrittenIn }): boolean {
+  return overwrittenIn.size === 0 && downloads.every((each) => each.isUnlisted)
 }
 
 export class ShownUploads {
@@ -29,7 +29,9 @@ export class ShownUploads {
     const withWork = downloads.filter(({ rows }) => rows[student])
     for (const [record, sources] of Map.groupBy(withWork, (download) => this.#recordFor(student, download))) {
       const timed = sources.flatMap((download) => download.timeOf(student) ?? [])
-      if (timed.length > 0) this.#giveTime(record, Math.min(...timed))
+      const own = timed.filter((hour) => this.#holderOf(hour, record) === undefined)
+      if (timed.length > 0) this.#giveTime(record, own.length > 0 ? Math.min(...own) : Math.max(...timed))
+      else record.fileDate ??= record.fetchedAt
     }
   }
 
@@ -57,28 +59,49 @@ export class ShownUploads {
     const { upload, dates } = download.rows[student]
     const own = this.#records.filter((record) => record.student === student)
     const previous = own.findLast(({ downloads }) => downloads.includes(download))
-    const looksSame = this.#platform !== 'canvas' && isDeepStrictEqual(previous?.upload.code, upload.code) // Case 3
-    let record = looksSame ? previous : own.find((each) => each.upload === upload)
+    const looksSame = (each) => this.#platform !== 'canvas' && isDeepStrictEqual(each?.upload.code, upload.code)
+    const untimed = own.filter(({ times, staleTime }) => times.length === 0 && staleTime !== undefined)
+    const known = own.find(({ ids }) => ids.has(upload.id))
+    let record = [previous].find(looksSame) ?? known ?? untimed.find(looksSame) // Case 3
     if (record === undefined) {
-      record = { student, upload, dates: { ...dates }, times: [], downloads: [] }
+      record = {
+        student,
+        upload,
+        dates: { ...dates },
+        times: [],
+        downloads: [],
+        overwrittenIn: new Set(),
+        ids: new Set(),
+      }
       this.#records.push(record)
     }
     if (previous) previous.downloads = previous.downloads.filter((each) => each !== download)
+    previous?.overwrittenIn.add(download)
+    record.overwrittenIn.delete(download)
     record.downloads.push(download)
+    record.ids.add(upload.id)
+    record.fetchedAt = Math.max(...Object.values(dates))
     return record
   }
 
+  #holderOf(hour: number, record) {
+    return this.#records.find(
+      (each) => each !== record && each.student === record.student && each.times.at(-1) === hour,
+    )
+  }
+
   #giveTime(record, hour: number): void {
-    const { student, upload, times } = record
-    if (hour === (times.at(-1) ?? record.staleTime)) return
-    const holder = this.#records.find((each) => each.student === student && each.times.at(-1) === hour)
-    if (holder !== undefined && times.length === 0) {
-      const cameFirst = holder.times.at(-2) < hour
+    const { upload, times } = record
+    if (hour === (times.at(-1) ?? record.staleTime) || hour === record.returnedTime) return
+    const holder = this.#holderOf(hour, record)
+    if (holder !== undefined) {
+      if (times.length > 0) return
+      const cameFirst = (holder.times.at(-2) ?? holder.staleTime ?? holder.fileDate) < hour && holder.fetchedAt < hour
       if (!cameFirst) {
         record.staleTime = hour
         return
       }
-      holder.times.pop() // The end of case 1, or case 4
+      holder.returnedTime = holder.times.pop() // The end of case 1, or case 4
     }
     if (times.length === 0) record.isMisdated = hour !== upload.hour + upload.typo // Cases 2 and 4
     times.push(hour)
