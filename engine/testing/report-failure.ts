@@ -1,5 +1,8 @@
+/** What `import.meta.vitest` returns in a worker. An import may find a second copy of Vitest, which runs no test. */
+const runningVitest = Reflect.get(globalThis, '__vitest_index__') as typeof import('vitest') | undefined
+
 /** Vitest is optional. Other test runners can print `network.diagram()` themselves. */
-const vitest = await import('vitest').catch(() => undefined)
+const vitest = runningVitest ?? (await import('vitest').catch(() => undefined))
 
 interface DrawnNetwork {
   /** Higher for a network that ran more recently. */

@@ -8,6 +8,12 @@ test("a lab passes on the workspace's own copy of Vitest", async () => {
   expect(await workspace.output('run')).toMatch(/Tests +2 passed \(2\)/)
 })
 
+test("a student's failing test gets its diagram on the workspace's own copy of Vitest", async () => {
+  const workspace = new StudentWorkspace('00-hello')
+  workspace.installVitest('5.0.0')
+  expect(await workspace.output('run', '-t', 'welcomes')).toMatch(/─ hello ─/)
+})
+
 test("an unsupported Vitest names the fix, and still runs the workspace's other tests", async () => {
   const workspace = new StudentWorkspace('00-hello')
   workspace.installVitest('6.0.0')
