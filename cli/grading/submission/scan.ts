@@ -51,7 +51,7 @@ const unsupportedArchive = /\.(?:rar|7z|gz|tgz|tar|xz|bz2)$/i
 /** Student repositories include Peerlab itself as a tarball. */
 const skippedName = /^(?:\..*|node_modules|__MACOSX|peerlab(?:-[\da-f.]+)?\.tgz)$/
 const hiddenByTool =
-  /^\.(?:_|git|vs|idea|peerlab|vitest|devcontainer|classroom|ci$|cache|cargo|env|yarn|editorconfig|DS_Store|.*(?:rc|ignore|version)\b)/
+  /^\.(?:_|git|vs|idea|peerlab|vitest|devcontainer|classroom|ci$|cache|cargo|env|pnpm|yarn|editorconfig|DS_Store|.*(?:rc|ignore|version)\b)/
 /**
  * The directories next to `labs` in a copy of the course or of a module. Several contain reference solutions, and
  * earlier releases had `bench`.

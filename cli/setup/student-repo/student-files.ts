@@ -13,6 +13,7 @@ const topFiles = [
   '.gitattributes',
   '.npmrc',
   '.oxfmtrc.json',
+  '.pnpmfile.cjs',
   '.vscode/settings.json',
   'LICENSE',
   'labs/LICENSE',

@@ -17,7 +17,9 @@ import { replaceBuiltin } from '../../support/replace-builtin.ts'
 it("students get the source and their labs' checks, but no dotfiles, build output, or solutions", () => {
   const paths = copiedFiles([gossip])
   const own = ['README.md', 'contract/index.ts', 'manifest.json'].map((name) => `labs/03-gossip/${name}`)
-  expect(paths).toEqual(expect.arrayContaining([...own, 'engine/lab.ts', 'cli/bin/peerlab.js', '.npmrc']))
+  expect(paths).toEqual(
+    expect.arrayContaining([...own, 'engine/lab.ts', 'cli/bin/peerlab.js', '.npmrc', '.pnpmfile.cjs']),
+  )
   expect(paths.filter((path) => /\/\.|\b(?:node_modules|dist|solutions)\//.test(path))).toEqual([])
   expect(paths.filter((path) => !existsSync(join(projectRoot, path)))).toEqual([])
   expect(paths).toEqual([...new Set(paths)].sort())
