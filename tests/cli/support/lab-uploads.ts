@@ -39,6 +39,7 @@ export class LabUploads {
   shown: ShownUploads
   hasSwapped = false
   #isCopied = false
+  #deletedTimes = []
   #fileId = 9000
 
   constructor({ platform, labs, dueHour, hasTimes }) {
@@ -104,6 +105,7 @@ export class LabUploads {
     const download = this.listed.at(position)
     if (download === undefined || this.listed.some(({ path, gradedPath }) => path !== gradedPath)) return undefined
     this.downloads = this.downloads.filter((each) => each !== download)
+    this.#deletedTimes = download.timed
     return `delete ${download.path}`
   }
 
