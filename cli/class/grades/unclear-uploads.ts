@@ -7,7 +7,7 @@ import type { UploadOrder } from './upload-times.ts'
 /** Asks about an untimed upload if there's no earlier work to grade in the meantime. */
 export function timeQuestion(work: readonly CountedWork[], untimed: readonly LabSubmission[]): string | undefined {
   const upload = untimed.find((each) => work.some(({ lab, isWork }) => lab === each.lab && !isWork))
-  return upload && `${upload.lab}: ${describeUntimed(upload)}`
+  return upload && `${upload.lab}: the code is new, but its time in the roster is still an earlier upload's`
 }
 
 export function describeUntimed(upload: LabSubmission): string {

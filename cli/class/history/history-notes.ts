@@ -19,7 +19,8 @@ export function historyNotes({ settings, labSubmissions, kept, renamed, departed
     const work = kept.filter((each) => each.reason === reason)
     return work.length === 0 ? [] : [`Keeping earlier work because ${text}: ${listWork(work)}.`]
   })
-  if (notes.length > 0) {
+  // Withdrawing the earlier work would give its time to the untimed code.
+  if (notes.length > 0 && kept.every(({ reason }) => reason !== 'untimed')) {
     notes.push(`To discard earlier work, run: npx peerlab class withdraw <student> [lab] --out ${formatArgument(out)}`)
   }
   const otherLabs = new Set(

@@ -1,7 +1,7 @@
 /** Adds a run's uploads to the stored ones. It can change an upload's time, but it never removes one. */
 import type { Student } from '../roster/student.ts'
 import { contentHash, type LabSubmission } from '../submissions/lab-submission.ts'
-import { fileDateToleranceMs, hasGivenTime, haveSameTime, mayBeSameUpload } from '../submissions/upload.ts'
+import { hasGivenTime, haveSameTime, mayBeSameUpload } from '../submissions/upload.ts'
 
 export interface RecordOptions {
   /** Whether a stored upload is in a download that this run doesn't read, so that nothing can correct it. */
@@ -11,6 +11,9 @@ export interface RecordOptions {
   /** In ms since 1970. */
   readonly now: number
 }
+
+/** Downloads whose file dates are closer than this may have been unpacked in one sitting, long after they were made. */
+const sittingMs = 3_600_000
 
 /**
  * Returns one student's uploads of one lab, in the order in which we first saw them. An upload has a record for each
@@ -34,8 +37,10 @@ export function recordUploads(
     if (isVouchedFor(shown, stored)) {
       upload = { ...upload, firstSubmitted: { ...upload.firstSubmitted!, latest: undefined } }
     } else if (isNewTime && shown.firstSubmitted?.from === 'roster') {
-      uploads = uploads.map((each) => (gotTimeOf(each, shown) ? withFormerTime(each) : each))
-      if (uploads.some((each) => holdsTimeOf(each, shown))) upload = withDoubt(upload, options.now)
+      const holders = uploads.filter((each) => holdsTimeOf(each, shown))
+      if (holders.every((each) => gotTimeOf(each, shown)))
+        uploads = uploads.map((each) => (holders.includes(each) ? withFormerTime(each) : each))
+      else upload = withDoubt(upload, options.now)
     }
     if (record !== undefined) uploads[stored.indexOf(record)] = upload
     else uploads.push(options.isInQuestion(shown) ? { ...upload, isProvisional: true } : upload)
@@ -106,11 +111,13 @@ function isCopy(stored: LabSubmission, shown: LabSubmission): boolean {
  */
 function withTimeHistory(shown: LabSubmission, known?: LabSubmission, previous?: LabSubmission): LabSubmission {
   const time = shown.firstSubmitted!
-  const { firstSubmitted: before, challenge } = known ?? previous ?? {}
+  const original = known ?? previous
+  if (original === undefined) return shown
+  const { firstSubmitted: before, challenge } = original
   const upload = { ...(challenge && { challenge }), ...shown }
   if (!hasGivenTime(shown)) {
     // Copying a file changes its date, so the date never replaces an earlier one, or a time that we were given.
-    const keepsTime = known !== undefined && (hasGivenTime(known) || (before?.at ?? Infinity) < (time.at ?? Infinity))
+    const keepsTime = hasGivenTime(original) || (before?.at ?? Infinity) < (time.at ?? Infinity)
     return keepsTime ? { ...upload, firstSubmitted: before } : upload
   }
   if (known !== undefined && haveSameTime(known, shown)) return { ...upload, firstSubmitted: { ...before, ...time } }
@@ -126,6 +133,8 @@ function isVouchedFor({ owners = [] }: LabSubmission, stored: readonly LabSubmis
 /** Whether the roster's time for an upload already belongs to a different one. */
 export function holdsTimeOf(holder: LabSubmission, upload: LabSubmission): boolean {
   if (!haveSameTime(holder, upload) || holder.firstSubmitted!.latest !== undefined) return false
+  const hasGainedId = holder.platformId === undefined && upload.platformId !== undefined
+  if (hasGainedId && contentHash(holder) === contentHash(upload)) return false
   // We ask the instructor to repair what we can't read, and another grader may prefer another of the same files.
   const wasUnreadable = holder.missing === 'unclear' || (holder.missing === 'absent' && holder.skipped !== undefined)
   const isReread = wasUnreadable || holder.alternatives?.includes(contentHash(upload)) === true
@@ -135,10 +144,10 @@ export function holdsTimeOf(holder: LabSubmission, upload: LabSubmission): boole
 /** Whether an upload's time arrived before its code, so that we took it for another upload's new time. */
 function gotTimeOf(holder: LabSubmission, upload: LabSubmission): boolean {
   const { at, former } = holder.firstSubmitted ?? {}
-  if (!holdsTimeOf(holder, upload) || former === undefined || (former.at ?? 0) >= at!) return false
+  if (former === undefined || (former.at ?? 0) >= at!) return false
   // A download from after that time would already have had the new code.
   const { copiedAt = 0 } = holder
-  return copiedAt < at! || (upload.copiedAt ?? 0) < copiedAt + fileDateToleranceMs
+  return copiedAt < at! || (upload.copiedAt ?? 0) < copiedAt + sittingMs
 }
 
 function withFormerTime(upload: LabSubmission): LabSubmission {

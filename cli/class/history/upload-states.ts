@@ -78,7 +78,7 @@ function isSwapped(upload: LabSubmission, { acquired, ownerOf }: StateInputs): b
 function stateByTime(upload: LabSubmission, own: LabSubmission[], inputs: StateInputs): UploadState | undefined {
   const { at, latest } = upload.firstSubmitted ?? {}
   if (latest === undefined || isSetAside(upload) || upload.state === 'disputed' || !isGradable(upload)) return undefined
-  if (!own.some((each) => each.state !== 'moved' && holdsTimeOf(each, upload))) return undefined
+  if (own.some((each) => each.state === 'moved' && holdsTimeOf(each, upload))) return undefined
   const timed = own.filter((each) => !isSetAside(each) && hasGivenTime(each) && !each.firstSubmitted!.latest)
   const hash = labCodeHasher()
   if (timed.some((each) => hash(each) === hash(upload) && each.firstSubmitted!.at! <= at!)) return undefined

@@ -62,7 +62,10 @@ export class ShownUploads {
     const looksSame = (each) => this.#platform !== 'canvas' && isDeepStrictEqual(each?.upload.code, upload.code)
     const untimed = own.filter(({ times, staleTime }) => times.length === 0 && staleTime !== undefined)
     const known = own.find(({ ids }) => ids.has(upload.id))
-    let record = [previous].find(looksSame) ?? known ?? untimed.find(looksSame) // Case 3
+    // Earlier code that comes with its earlier time, or with none, looks like a copy of that upload.
+    const hour = download.timeOf(student)
+    const original = own.findLast((each) => looksSame(each) && (hour === undefined || each.times.at(-1) === hour))
+    let record = [previous].find(looksSame) ?? original ?? known ?? untimed.find(looksSame) // Case 3
     if (record === undefined) {
       record = {
         student,
@@ -79,7 +82,7 @@ export class ShownUploads {
     previous?.overwrittenIn.add(download)
     record.overwrittenIn.delete(download)
     record.downloads.push(download)
-    record.ids.add(upload.id)
+    if (record !== original || record === previous) record.ids.add(upload.id)
     record.fetchedAt = Math.max(...Object.values(dates))
     return record
   }
