@@ -3,10 +3,11 @@
  * tests/new-module to a copy of the project and run the same checks that apply to every other module.
  */
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, expect, test } from 'vitest'
+import { copyDirectory } from '../../shared/copy-directory.ts'
 import { copyProject } from '../support/copy-project.ts'
 import { createTempDir } from '../support/temp-dir.ts'
 
@@ -17,7 +18,7 @@ let generated: string
 
 beforeAll(() => {
   copyProject(copy)
-  cpSync(join(root, 'tests', 'new-module'), copy, { recursive: true })
+  copyDirectory(join(root, 'tests', 'new-module'), copy)
   const options = { cwd: copy, encoding: 'utf8' } as const
   warning = spawnSync(process.execPath, ['cli/bin/peerlab.js', '--version'], options).stderr
   generated = execFileSync(process.execPath, ['tools/generate.ts'], options)

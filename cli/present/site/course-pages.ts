@@ -1,5 +1,6 @@
-import { copyFileSync, cpSync, existsSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { withHead } from '../../../shared/page-head.ts'
 import { redirectPage } from '../build/redirect-page.ts'
 import { addedModules } from '../../shared/course-contents.ts'
@@ -8,7 +9,7 @@ import { deckPages } from './deck-pages.ts'
 
 /** Adds a page to share for each deck, with the metadata for link previews. */
 export function addCoursePages(site: string): void {
-  cpSync(join(import.meta.dirname, 'previews'), join(site, 'previews'), { recursive: true })
+  copyDirectory(join(import.meta.dirname, 'previews'), join(site, 'previews'))
   copyFileSync(join(projectRoot, 'tools', 'typedoc', 'icon.svg'), join(site, 'icon.svg'))
   for (const page of deckPages(join(projectRoot, 'slides'))) {
     // Link previews are screenshots in this repository, so only the built-in decks have them.

@@ -2,8 +2,9 @@
  * A deck with its own theme, addons, or global styles can't share a page with the other decks without losing that
  * design. When it's shown alone, Slidev therefore runs it as it is, with our addon for the demos.
  */
-import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { findTags } from '../../../shared/component-tags.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { failIn } from '../../shared/yaml-file.ts'
@@ -98,7 +99,7 @@ function copyOutOfNodeModules(deck: Deck): Deck {
   mkdirSync(root, { recursive: true })
   for (const name of ['protocols', 'scenarios', 'slides']) {
     const folder = join(deck.root, name)
-    if (existsSync(folder)) cpSync(folder, join(root, name), { recursive: true })
+    if (existsSync(folder)) copyDirectory(folder, join(root, name))
   }
   return { ...deck, root, path: join(root, 'slides', deck.id, 'slides.md') }
 }

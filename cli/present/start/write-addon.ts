@@ -1,6 +1,7 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'esbuild'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { projectRoot } from '../../shared/project.ts'
 
 /**
@@ -10,7 +11,7 @@ import { projectRoot } from '../../shared/project.ts'
  */
 export async function writeAddon(dir: string, demosDir: string): Promise<void> {
   const source = join(projectRoot, 'apps', 'embed', 'addon')
-  cpSync(source, dir, { recursive: true })
+  copyDirectory(source, dir)
   for (const file of ['peerlab-demo.js', 'simulator.js']) cpSync(join(demosDir, file), join(dir, 'player', file))
   // The config imports the loop guard, and the addon has to work without Peerlab.
   await build({

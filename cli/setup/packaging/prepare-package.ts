@@ -1,5 +1,6 @@
-import { cpSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { listDemoRuns } from '../../../recording/demo-runs.ts'
 import type { Context } from '../../shared/context.ts'
 import { buildEngine } from '../../shared/engine-build.ts'
@@ -38,5 +39,5 @@ export async function preparePackage(context: Context): Promise<void> {
 
 function replace(target: string, source: string): void {
   removeFolder(target)
-  cpSync(source, target, { recursive: true })
+  copyDirectory(source, target)
 }

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { runNpm } from '../../../cli/shared/run-npm.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
@@ -13,7 +14,7 @@ let lockfile: Buffer | undefined
 /** A project with our install script and one local dependency, so that npm needs no network. */
 function freshClone(): string {
   const root = join(createTempDir(), 'a clone')
-  cpSync(join(projectRoot, 'cli', 'bin'), join(root, 'cli', 'bin'), { recursive: true })
+  copyDirectory(join(projectRoot, 'cli', 'bin'), join(root, 'cli', 'bin'))
   for (const file of ['setup/outdated-packages.js', 'setup/install-lock.js', 'shared/npm-environment.js'])
     cpSync(join(projectRoot, 'cli', file), join(root, 'cli', file))
   mkdirSync(join(root, 'tool'))

@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { linkBundledNode } from '../../../cli/setup/link-bundled-node.js'
 import { createTempDir } from '../../support/temp-dir.ts'
 import manifest from '../../../cli/package.json' with { type: 'json' }
@@ -21,7 +22,7 @@ describe('the launcher', () => {
   it('suggests "npm ci" and exits with code 3 if the dependencies aren\'t installed', async () => {
     const bin = join(createTempDir(), 'not installed', 'cli', 'bin')
     mkdirSync(bin, { recursive: true })
-    cpSync(dirname(launcher), bin, { recursive: true })
+    copyDirectory(dirname(launcher), bin)
     writeFileSync(join(bin, 'package.json'), '{ "type": "module" }')
     const { code, stdout, stderr } = await peerlab(['--version'], { script: join(bin, 'peerlab.js') })
     expect({ code, stdout }).toEqual({ code: 3, stdout: '' })
@@ -38,7 +39,7 @@ describe('the launcher', () => {
       mkdirSync(join(dir, 'cli', 'bin'), { recursive: true })
       mkdirSync(nodeDir, { recursive: true })
       const script = join(dir, 'cli', 'bin', 'peerlab.js')
-      cpSync(dirname(launcher), dirname(script), { recursive: true })
+      copyDirectory(dirname(launcher), dirname(script))
       writeFileSync(join(dir, 'cli', 'package.json'), '{ "type": "module" }')
       mkdirSync(join(dir, 'cli', 'runtime'))
       writeFileSync(
@@ -72,9 +73,9 @@ describe('the launcher', () => {
     async () => {
       const cwd = createTempDir()
       const script = join(cwd, 'node_modules', 'peerlab', 'cli', 'bin', 'peerlab.js')
-      cpSync(dirname(launcher), dirname(script), { recursive: true })
+      copyDirectory(dirname(launcher), dirname(script))
       writeFileSync(join(script, '..', '..', 'package.json'), JSON.stringify(manifest))
-      cpSync(join(launcher, '../../runtime'), join(script, '../../runtime'), { recursive: true })
+      copyDirectory(join(launcher, '../../runtime'), join(script, '../../runtime'))
       const { stderr } = await peerlab([], { script, cwd, node: node! })
       const [, prefix = '', name = ''] = /npm install --prefix (\S+) ([\w-]+)@/.exec(stderr) ?? []
       expect(prefix, stderr).toBe('.peerlab/node')

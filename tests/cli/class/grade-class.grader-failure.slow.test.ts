@@ -1,6 +1,6 @@
 /** A grader failure must never be recorded as a student's grade. */
-import { cpSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
@@ -12,7 +12,7 @@ restoreAfterEach()
 
 /** Adds a correct submission from Bob, and grades the class with the real grader. */
 function grade(runs: ClassRuns): Promise<RunResult> {
-  cpSync(foldersOf('00-hello').solution, runs.path('in/bob'), { recursive: true })
+  copyDirectory(foldersOf('00-hello').solution, runs.path('in/bob'))
   const request = { submissions: runs.path('in'), out: runs.out, labs: '00-hello', jobs: '1' }
   return runs.run(async (context) => gradeClass(context, await planGrading(request)))
 }

@@ -1,6 +1,7 @@
 /** Grading a class again must preserve the instructor's earlier options and manual grades. */
-import { cpSync, renameSync, rmSync } from 'node:fs'
+import { renameSync, rmSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { mergeClasses } from '../../../cli/class/merge-classes.ts'
 import { regradeClass } from '../../../cli/class/regrade-class.ts'
 import { setManualGrade } from '../../../cli/class/set-grade.ts'
@@ -76,7 +77,7 @@ it('finds the results for "class set" under any name, unless there are none or s
   const refusal = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) })
   expect(await setIn('in', '50')).toMatchObject(refusal('No grading results found in the current directory'))
 
-  cpSync(runs.out, runs.path('other'), { recursive: true })
+  copyDirectory(runs.out, runs.path('other'))
   await setIn('grades', '51')
   expect(runs.scores.ann).toBe('51')
   await setIn('.', '52')
@@ -91,7 +92,7 @@ it('finds the results for "class set" under any name, unless there are none or s
 
 it('continues a class from the first release with a manual grade and its late penalty', async () => {
   const runs = new ClassRuns(roster)
-  cpSync(new URL('../../released/1ec9040/marks', import.meta.url), runs.out, { recursive: true })
+  copyDirectory(new URL('../../released/1ec9040/marks', import.meta.url), runs.out)
   await runs.set('ann', '50', '06a-multiaddr')
   expect(runs.scores).toEqual({ ann: '150', bob: '0' })
   await expect(runs.grade('in', files, { roster: undefined })).rejects.toThrow(

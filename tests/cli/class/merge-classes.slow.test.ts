@@ -1,5 +1,6 @@
-import { cpSync, existsSync, rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { FrozenSheets } from '../../../cli/class/exam/frozen-sheets.ts'
 import { mergeClasses } from '../../../cli/class/merge-classes.ts'
 import { studentOf } from '../support/class-data.ts'
@@ -31,7 +32,7 @@ describe('merging copies of a class', () => {
     const two = new ClassRuns()
     await one.gradeFile()
     await one.set('ann', '50')
-    cpSync(one.path(''), two.path(''), { recursive: true })
+    copyDirectory(one.path(''), two.path(''))
     return [one, two]
   }
 

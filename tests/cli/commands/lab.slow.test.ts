@@ -1,6 +1,7 @@
 /** Runs the real type checker, and `lab watch` as a process. The tests in labs/ cover the details. */
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { checkTypes } from '../../../cli/labs/check-types.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
@@ -16,7 +17,7 @@ const file = join(workspace, 'labs', '00-hello', 'hello.ts')
 const solution = readFileSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), 'utf8')
 
 beforeEach(() => {
-  cpSync(join(labsFolder, '00-hello'), dirname(file), { recursive: true })
+  copyDirectory(join(labsFolder, '00-hello'), dirname(file))
   writeFileSync(file, starterText(findManifest('00-hello'), 'hello.ts'))
 })
 afterEach(() => {

@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { call, waitForExit, launcher, peerlab, start } from '../support/peerlab.ts'
@@ -15,7 +16,7 @@ const root = resolve(import.meta.dirname, '..', '..', '..')
 /** Creates a workspace whose gossip lab contains this code. */
 function workspaceWith(text: string): string {
   const workspace = createTempDir()
-  cpSync(labsFolder, join(workspace, 'labs'), { recursive: true })
+  copyDirectory(labsFolder, join(workspace, 'labs'))
   writeFileSync(join(workspace, 'labs', '03-gossip', 'gossip.ts'), text)
   return workspace
 }

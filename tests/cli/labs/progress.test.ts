@@ -1,6 +1,7 @@
-import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { resolveLab } from '../../../cli/labs/resolve-lab.ts'
 import { readManifests, type Manifest } from '../../../cli/grading/lab/manifest.ts'
 import { nextLab } from '../../../cli/labs/next-step.ts'
@@ -94,8 +95,7 @@ test('a grade records its medal, without changing the most recent lab', () => {
 describe('stored results for an untouched starter', () => {
   const edit = (file) => appendFileSync(join(dir, 'labs', file), '// edited')
   beforeEach(() => {
-    for (const lab of ['00-hello', '03-gossip'])
-      cpSync(join(labsFolder, lab), join(dir, 'labs', lab), { recursive: true })
+    for (const lab of ['00-hello', '03-gossip']) copyDirectory(join(labsFolder, lab), join(dir, 'labs', lab))
     progress.record({ lab: '00-hello', tasks: [{ id: 'answer', status: 'passed' }] })
     progress.record({ lab: '03-gossip', tasks: [{ id: 'deliver', status: 'passed' }] })
   })

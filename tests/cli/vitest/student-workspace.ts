@@ -1,9 +1,10 @@
 /** A workspace as `peerlab init` writes it, in which tests run the real Vitest. */
 import type { ChildProcess } from 'node:child_process'
-import { cpSync, mkdirSync, readFileSync, symlinkSync, unlinkSync } from 'node:fs'
+import { mkdirSync, readFileSync, symlinkSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import type { JsonTestResults } from 'vitest/node'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { solutionText } from '../../../cli/labs/starter/solution-text.ts'
 import { updateWorkspace } from '../../../cli/labs/workspace/update-workspace.ts'
@@ -45,7 +46,7 @@ export class StudentWorkspace {
   /** Gives the workspace a second copy of Vitest, which claims to be this version. */
   installVitest(version: string): void {
     unlinkSync(this.#vitestDir)
-    cpSync(vitestDir, this.#vitestDir, { recursive: true })
+    copyDirectory(vitestDir, this.#vitestDir)
     symlinkSync(join(projectRoot, 'node_modules'), join(this.#vitestDir, 'dist', 'node_modules'), 'junction')
     const manifest = JSON.parse(readFileSync(join(vitestDir, 'package.json'), 'utf8'))
     writeFiles(this.#vitestDir, { 'package.json': JSON.stringify({ ...manifest, version }) })

@@ -5,6 +5,7 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { runNpm } from '../../../cli/shared/run-npm.ts'
 import { findFreePort } from '../../../cli/present/start/ports.ts'
@@ -13,7 +14,7 @@ import { createTempDir } from '../../support/temp-dir.ts'
 
 async function installSample(): Promise<typeof Sample> {
   const directory = createTempDir()
-  cpSync(join(import.meta.dirname, 'grenache'), directory, { recursive: true })
+  copyDirectory(join(import.meta.dirname, 'grenache'), directory)
   cpSync(join(projectRoot, 'course/field-guide/code/grenache.ts'), join(directory, 'grenache.ts'))
   runNpm(directory, 'ci', '--ignore-scripts', '--prefer-offline', '--no-audit', '--loglevel=error')
   return (await import(pathToFileURL(join(directory, 'grenache.ts')).href)) as typeof Sample

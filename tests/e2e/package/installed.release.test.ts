@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { beforeAll, expect, inject, suite, test } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import project from '../../../package.json' with { type: 'json' }
 import { serveInstallRequest } from '../../../stage/http/install-page.ts'
@@ -206,7 +207,7 @@ it("installs offline with the commands on the presenter's install page", async (
   }
   expect(missing).toEqual([])
   expect(run(folder, 'npx', '--no', 'peerlab', 'init')).toContain('Next: npx peerlab lab next')
-  cpSync(join(projectRoot, 'solutions', '00-hello'), join(folder, 'labs', '00-hello'), { recursive: true })
+  copyDirectory(join(projectRoot, 'solutions', '00-hello'), join(folder, 'labs', '00-hello'))
   peerlab(folder, 'lab', 'check', '00-hello') // Throws if any task fails.
 })
 

@@ -1,9 +1,10 @@
 /** Sets up each exported autograder in its platform's directory layout and grades sample submissions. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
@@ -145,7 +146,7 @@ describe.runIf(isRelease && hasShell)("PrairieLearn's grader", () => {
   beforeAll(async () => {
     expect((await peerlab(['export', 'prairielearn', lab, '--out', place('pl')])).code).toBe(0)
     // Reproduce the Dockerfile's steps.
-    cpSync(place('pl/image/peerlab'), place('opt'), { recursive: true })
+    copyDirectory(place('pl/image/peerlab'), place('opt'))
     expect(readFileSync(place('pl/image/Dockerfile'), 'utf8')).toContain('RUN npm ci ')
     expect((await bench.run('npm', ['ci'], {}, place('opt'))).code).toBe(0)
   })

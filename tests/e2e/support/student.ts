@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import type { ChildProcess } from 'node:child_process'
 import { join } from 'node:path'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
@@ -26,7 +27,7 @@ export class Student {
   /** Runs `peerlab start` for a deck. The workspace path deliberately contains spaces and a non-ASCII character. */
   static async with(deck: string): Promise<Student> {
     const workspace = createTempDir()
-    cpSync(labsFolder, join(workspace, 'labs'), { recursive: true })
+    copyDirectory(labsFolder, join(workspace, 'labs'))
     const port = await unusedPort()
     const env = { PEERLAB_WORKSPACE: workspace }
     const server = start(['start', deck, '--port', String(port), '--no-open'], { env })

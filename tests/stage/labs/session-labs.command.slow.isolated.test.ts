@@ -1,6 +1,7 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, inject, onTestFinished, test } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { reportProgress } from '../../../cli/labs/room.ts'
 import { projectRoot, workspaceRoot } from '../../../cli/shared/project.ts'
 import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
@@ -12,7 +13,7 @@ import { openRoom } from '../support/room.ts'
 test('`lab send` and `lab check` report progress to the workshop session, and ignore reporting errors after the server stops', async () => {
   const room = await openRoom()
   const labs = join('labs', '00-hello')
-  cpSync(join(inject('starterWorkspace'), labs), join(room.folder, labs), { recursive: true })
+  copyDirectory(join(inject('starterWorkspace'), labs), join(room.folder, labs))
   cpSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), join(workspaceRoot, labs, 'hello.ts'))
   const lab = (...args: readonly string[]) => call(['lab', ...args])
   const presenter = await room.presenter()
@@ -43,7 +44,7 @@ test('`lab join` submits the lab’s files to the arena, and fails immediately i
   const play = async (_lab: string, players: readonly unknown[]) => JSON.stringify(played.push(...players))
   const room = await openRoom({ labs: ['00-hello', '10-swarm'], arena: { labs: ['10-swarm'], play } })
   onTestFinished(() => room.close())
-  cpSync(join(room.folder, 'labs'), join(workspaceRoot, 'labs'), { recursive: true })
+  copyDirectory(join(room.folder, 'labs'), join(workspaceRoot, 'labs'))
   const joinArena = (lab: string) => call(['lab', 'join', lab, '--once', '--name', 'Ann', '--session', room.url])
   expect(await joinArena('swarm')).toMatchObject({
     code: 0,

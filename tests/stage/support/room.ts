@@ -1,8 +1,9 @@
 import { once } from 'node:events'
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { inject } from 'vitest'
 import { WebSocket, type ClientOptions } from 'ws'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { createUploadBundler } from '../../../cli/grading/bundle-upload.ts'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import {
@@ -37,8 +38,7 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
-  for (const lab of labs)
-    cpSync(join(inject('starterWorkspace'), 'labs', lab), join(folder, 'labs', lab), { recursive: true })
+  for (const lab of labs) copyDirectory(join(inject('starterWorkspace'), 'labs', lab), join(folder, 'labs', lab))
   const port = await unusedPort()
   const server = new StageServer({
     decks: async () => folder,

@@ -8,7 +8,7 @@
  *     npm run bench:languages -- --only grade          only `watch`, `grade`, or `steps` (the reference solutions' step counts)
  *     npm run bench:languages -- --runs 1 --json       number of runs to take the median of (default: 3), as JSON
  */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -16,6 +16,7 @@ import { parseArgs } from 'node:util'
 import { judgeTask, publicDraw, WasmProgram, WasmSubject, type Contract } from '@peerlab/engine/judging'
 import { stop as stopEsbuild } from 'esbuild'
 import { median } from '@peerlab/engine/measures'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import type { Manifest } from '../../../cli/grading/lab/manifest.ts'
 import type { CompiledLanguage } from '../../../cli/grading/languages/index.ts'
 import { watchUsage, type Usage } from './process-tree.ts'
@@ -45,7 +46,7 @@ if (!(Number.isInteger(runs) && runs > 0))
 const workspace = mkdtempSync(join(tmpdir(), 'peerlab-bench-languages-'))
 process.env['PEERLAB_WORKSPACE'] = workspace
 const { projectRoot } = await import('../../../cli/shared/project.ts')
-cpSync(join(projectRoot, 'labs'), join(workspace, 'labs'), { recursive: true })
+copyDirectory(join(projectRoot, 'labs'), join(workspace, 'labs'))
 const { findManifest, readManifests } = await import('../../../cli/grading/lab/manifest.ts')
 const { Grader } = await import('../../../cli/grading/grader.ts')
 const { graderPrograms } = await import('../../../cli/grading/programs/programs.ts')

@@ -8,11 +8,12 @@
  *     npm run bench:grading -- --watch-only          skip checking and grading the solutions
  */
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { median } from '@peerlab/engine/measures'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { timeWatch } from './time-watch.ts'
 
 interface Result {
@@ -35,7 +36,7 @@ const runs = Number(values.runs)
 const workspace = mkdtempSync(join(tmpdir(), 'peerlab-bench-grading-'))
 process.env['PEERLAB_WORKSPACE'] = workspace
 const { projectRoot } = await import('../../../cli/shared/project.ts')
-cpSync(join(projectRoot, 'labs'), join(workspace, 'labs'), { recursive: true })
+copyDirectory(join(projectRoot, 'labs'), join(workspace, 'labs'))
 const { findManifest, readManifests } = await import('../../../cli/grading/lab/manifest.ts')
 const { starterText } = await import('../../../cli/grading/lab/starter.ts')
 const labs = values.labs === undefined ? readManifests() : values.labs.split(',').map(findManifest)
@@ -53,7 +54,7 @@ if (!Number.isInteger(runs) || runs < 1) {
       const saves = await timeWatch(id, join(workspace, 'labs', id, file), starterText(manifest, file), runs)
       results.push(report({ what: 'watch', lab: id, seconds: median(saves) }))
       if (values['watch-only']) continue
-      cpSync(solution, join(workspace, 'labs', id), { recursive: true })
+      copyDirectory(solution, join(workspace, 'labs', id))
       results.push(report({ what: 'check', lab: id, seconds: median(timesOf(['lab', 'check', id])) }))
       results.push(
         report({ what: 'grade', lab: id, seconds: median(timesOf(['grade', id, '--submission', solution])) }),

@@ -7,11 +7,12 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Page } from 'playwright-core'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { launchBrowser } from '../../../tests/support/find-browser.ts'
 
@@ -25,7 +26,7 @@ const savedCacheDir = `${cacheDir}-before-bench`
 /** The workspace, so that the user's own sessions stay as they are. */
 const tempDir = mkdtempSync(join(tmpdir(), 'peerlab-bench-'))
 
-cpSync(join(projectRoot, 'labs'), join(tempDir, 'labs'), { recursive: true })
+copyDirectory(join(projectRoot, 'labs'), join(tempDir, 'labs'))
 // An interrupted run may have left the saved builds behind.
 if (existsSync(cacheDir) && !existsSync(savedCacheDir)) renameSync(cacheDir, savedCacheDir)
 const browser = await launchBrowser()

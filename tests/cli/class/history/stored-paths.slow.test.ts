@@ -1,5 +1,6 @@
-import { cpSync, mkdirSync, renameSync } from 'node:fs'
+import { mkdirSync, renameSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { copyDirectory } from '../../../../shared/copy-directory.ts'
 import { readStoredClass } from '../../../../cli/class/history/state.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
@@ -27,7 +28,7 @@ it.each([
 
 it("asks for the key in a copy of the results, instead of using the original's files", async () => {
   const runs = await gradeWithKey()
-  cpSync(runs.path('fall/grades'), runs.path('old/2026/grades'), { recursive: true })
+  copyDirectory(runs.path('fall/grades'), runs.path('old/2026/grades'))
   await expect(runs.grade('fall', {}, { out: runs.path('old/2026/grades'), key: undefined })).rejects.toThrow(
     'used --key <file>, but a file or the results have moved since.',
   )

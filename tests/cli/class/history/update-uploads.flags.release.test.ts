@@ -1,6 +1,7 @@
-import { cpSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { copyDirectory } from '../../../../shared/copy-directory.ts'
 import { gradeClass } from '../../../../cli/class/grade-class.ts'
 import { matchRosters } from '../../../../cli/class/history/match-rosters.ts'
 import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
@@ -304,7 +305,7 @@ describe('the results directory', () => {
 
   it("doesn't treat starter code that the first release stored as a student's earlier work", async () => {
     const runs = new ClassRuns('id\nann\nbob\n')
-    cpSync(join(firstRelease, 'marks'), runs.out, { recursive: true })
+    copyDirectory(join(firstRelease, 'marks'), runs.out)
     const dir = createTempDir()
     copyRelease('1ec9040', dir)
     const options = { submissions: join(dir, 'class-in'), labs: 'multiaddr', key: 'none', due: 'none' }
@@ -313,7 +314,7 @@ describe('the results directory', () => {
 
   it('regrading keeps student work that was stored by the first release', async () => {
     const runs = new ClassRuns('id\nann\nbob\ncem\n')
-    cpSync(join(firstRelease, 'marks'), runs.out, { recursive: true })
+    copyDirectory(join(firstRelease, 'marks'), runs.out)
     const { output } = await runs.grade('late', late, { key: 'none', due: 'none' })
     expect(output).toMatch(/doesn't contain it: ann.* \(03-gossip\)/)
   })

@@ -4,6 +4,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync
 import { dirname, join } from 'node:path'
 import { build, type BuildFailure } from 'esbuild'
 import { beforeEach, describe, expect, it } from 'vitest'
+import { copyDirectory } from '../../../../shared/copy-directory.ts'
 import { classroom50Files } from '../../../../cli/class/platforms/classroom50.ts'
 import { graderPackage } from '../../../../cli/class/platforms/grader-lock.ts'
 import { gradescopeFiles } from '../../../../cli/class/platforms/gradescope.ts'
@@ -111,7 +112,7 @@ describe('the code exported for students', () => {
   const workspace = (): string => join(folder, 'workspace')
   beforeEach(() => {
     mkdirSync(workspace())
-    cpSync(labsFolder, join(workspace(), 'labs'), { recursive: true })
+    copyDirectory(labsFolder, join(workspace(), 'labs'))
     // Simulate an instructor who has solved the lab in their workspace.
     cpSync(join(foldersOf(lab.id).solution, 'gossip.ts'), join(workspace(), 'labs', lab.id, 'gossip.ts'))
   })

@@ -1,8 +1,9 @@
 import { fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { copyDirectory } from '../../../../shared/copy-directory.ts'
 import { launchConfigurations } from '../../../../cli/setup/init/launch-config.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { InspectorClient } from '../../support/inspector-client.ts'
@@ -12,7 +13,7 @@ import { createTempDir } from '../../../support/temp-dir.ts'
 test("pauses at the student's breakpoint and then in the failing handler", { timeout: 120_000 }, async () => {
   const workspace = createTempDir()
   const file = join(workspace, 'labs', '03-gossip', 'gossip.ts')
-  cpSync(join(labsFolder, '03-gossip'), dirname(file), { recursive: true })
+  copyDirectory(join(labsFolder, '03-gossip'), dirname(file))
   const solution = readFileSync(join(projectRoot, 'solutions', '03-gossip', 'gossip.ts'), 'utf8')
   const source = solution.replace('.filter((peer) => peer !== from)', '')
   writeFileSync(file, source)

@@ -1,0 +1,6 @@
+import { cpSync } from 'node:fs'
+
+/** On Windows, Node's native copy can crash on a path that isn't ASCII. Any filter makes it copy in JavaScript instead. */
+export function copyDirectory(source: string | URL, target: string): void {
+  cpSync(source, target, { recursive: true, filter: () => true })
+}
