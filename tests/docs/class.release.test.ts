@@ -1,8 +1,9 @@
 /** Runs the commands in the class grading docs and the scheduler templates against a tiny class. */
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, resolve } from 'node:path'
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { copyDirectory } from '../../shared/copy-directory.ts'
 import { textFile } from '../../cli/class/platforms/package-files.ts'
 import { createZip } from '../../cli/class/platforms/write-package.ts'
 import { writeFiles } from '../cli/support/class.ts'
@@ -97,8 +98,7 @@ async function runPage(
 ): Promise<void> {
   for (const typed of blocksIn(page, 'sh').flatMap(({ text }) => commandsIn(text))) {
     const words = typed.map((word) => word.replace(/^~/, () => dir))
-    if (words[0] === 'cp' && words[1] === '-a')
-      cpSync(words[2]!, words[3]!, { recursive: true, preserveTimestamps: true })
+    if (words[0] === 'cp' && words[1] === '-a') copyDirectory(words[2]!, words[3]!, { preserveTimestamps: true })
     const args = peerlabArguments(words)
     if (args === undefined) continue
     const { code, stdout, stderr } = await call(args, { cwd })

@@ -47,8 +47,8 @@ function pathInClone(target: unknown): string {
 function isCalledByTest(callee: (...args: never[]) => unknown): boolean {
   const trace = { stack: '' }
   Error.captureStackTrace(trace, callee)
-  // A test's mock of readFileSync() only passes on its caller's request.
-  const [, caller = ''] = trace.stack.split('\n').filter((frame) => !frame.includes('readFileSync'))
+  // copyDirectory() and a test's mock of readFileSync() only pass on their caller's request.
+  const [, caller = ''] = trace.stack.split('\n').filter((frame) => !/readFileSync|copyDirectory/.test(frame))
   // Node's frames have URLs, and Vite's have paths, with either separator on Windows.
   const tests = join(root, 'tests')
   return [pathToFileURL(tests).href, tests, tests.replaceAll('\\', '/')].some((dir) => caller.includes(dir))

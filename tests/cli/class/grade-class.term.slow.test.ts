@@ -2,10 +2,11 @@
  * Compares everything that an instructor and their students read with the files in snapshots/. These tests only use the
  * command line and the documented files, so they hold however `cli/class` works inside.
  */
-import { cpSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { Instructor } from '../support/instructor.ts'
 
 const solution = (path: string): string => readFileSync(new URL(`../../../solutions/${path}`, import.meta.url), 'utf8')
@@ -140,7 +141,7 @@ it('grades a term over several runs', async () => {
   instructor.note('They settle it, and each sets a grade in their own copy.')
   instructor.write({ 'class/talks-ben.csv': 'id,grade\n101,17\n102,14' })
   for (const copy of ['ben', 'cleo'])
-    cpSync(instructor.path('class'), instructor.path(copy), { recursive: true, preserveTimestamps: true })
+    copyDirectory(instructor.path('class'), instructor.path(copy), { preserveTimestamps: true })
   await instructor.run('set 102 06c-wire 55 --why "Shown in person" --out ben/class.yaml')
   await instructor.run('set 104 talk 11 --why "Second attempt" --out cleo/class.yaml')
   await instructor.run('merge ben/class.yaml cleo/class.yaml --out class/class.yaml')
