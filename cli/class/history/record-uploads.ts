@@ -72,7 +72,8 @@ function findRecords(
 ): Map<LabSubmission, LabSubmission> {
   const isInPlace = (record: LabSubmission, shown: LabSubmission): boolean => record.download === shown.download
   // A download may have been renamed since the last run, and early releases didn't record every upload's download.
-  const mayHaveMoved = (record: LabSubmission): boolean => !record.isArchived || record.download === undefined
+  const mayHaveMoved = (record: LabSubmission): boolean =>
+    record.download === undefined || (!record.isArchived && !listed.some((shown) => isInPlace(record, shown)))
   const isUndated = (shown: LabSubmission): boolean => !hasGivenTime(shown)
   const isCorrection = (record: LabSubmission, shown: LabSubmission): boolean => {
     if (isUndated(shown) || haveSameTime(record, shown)) return false
@@ -87,7 +88,8 @@ function findRecords(
     (record, shown) => isInPlace(record, shown) && isCorrection(record, shown),
     (record, shown) => mayHaveMoved(record) && haveSameTime(record, shown),
     (record, shown) => isInPlace(record, shown) && isUndated(shown),
-    (record, shown) => isCorrection(record, shown) || (mayHaveMoved(record) && isUndated(shown)),
+    (record, shown) => mayHaveMoved(record) && (isCorrection(record, shown) || isUndated(shown)),
+    (record, shown) => record.platformId !== undefined && isCorrection(record, shown),
   ]
   const records = new Map<LabSubmission, LabSubmission>()
   for (const rule of rules) {

@@ -64,7 +64,8 @@ export class ShownUploads {
     const known = own.find(({ ids }) => ids.has(upload.id))
     // Earlier code that comes with its earlier time, or with none, looks like a copy of that upload.
     const hour = download.timeOf(student)
-    const original = own.findLast((each) => looksSame(each) && (hour === undefined || each.times.at(-1) === hour))
+    const hoursOf = (each) => [undefined, each.times.at(-1), ...each.downloads.map((other) => other.timeOf(student))]
+    const original = own.findLast((each) => looksSame(each) && hoursOf(each).includes(hour))
     let record = [previous].find(looksSame) ?? original ?? known ?? untimed.find(looksSame) // Case 3
     if (record === undefined) {
       record = {

@@ -46,6 +46,7 @@ it.each([
   ['so is going back to earlier code', 'ann x 1 | ann y 4 | ann x 5', 'ann x 1 gone, ann y 4 gone, ann x 5 listed'],
   ['a typed time is a correction', 'ann x 1 id=7 | ann x 5 id=7', 'ann x 5 listed'],
   ['a correction follows a renamed download', 'ann x 1 | ann-2 x 5 in=moved', 'ann-2 x 5 listed'],
+  ['but not one that was deleted before', 'ann x 1 in=old | bob y 1 | ann x 5', 'ann x 1 gone, ann x 5 listed, bob y 1 gone'],
   ['a correction reaches a deleted copy', 'ann x 1 in=old, ann x 1 | ann x 5', 'ann x 5 gone, ann x 5 listed'],
   ['another time zone is a correction', 'ann x 1 from=moodle text=noon | ann x 2 from=moodle text=noon', 'ann x 2 listed'],
   ['new code with the old time is in doubt', 'ann x 1 | ann y 1', 'ann x 1 gone, ann y 1 untimed'],
