@@ -69,7 +69,7 @@ export async function gradeClass(
     const results = published?.term.hasTermGrade ? describeResults(published.term, settings.asOf) : []
     // A run that fails has to say why, even if the last one did.
     const isRepeat = settings.hasTermGrade && published?.isUnchanged && !process.exitCode
-    for (const line of isRepeat ? ['No grades have changed.'] : [...results, ...examNotes]) context.out.line(line)
+    for (const line of [...results, ...(isRepeat ? ['No grades have changed.'] : examNotes)]) context.out.line(line)
     report(context, plan, outcome, labSubmissions.length)
     if (plan.oralExams && outcome.stoppedBy === undefined) {
       await prepareClassExams(context, plan, state, { stop, final: published })
