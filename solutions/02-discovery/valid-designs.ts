@@ -51,4 +51,51 @@ export const validDesigns: readonly ValidDesign[] = [
       ["'silence')\n        this.#giveUp(peer)", "'silence')\nthis.#host.send(peer, { type: 'bye' })"],
     ],
   },
+  // Any packet verifies its sender, even a refused hello. A full table may evict, and a dial may have its own timer.
+  {
+    name: 'verifies-every-sender-and-times-each-dial',
+    changes: [
+      [
+        'const connection = this',
+        `if (!this.#known.has(from) && this.#known.size >= this.#options.maxKnown)
+          this.#known.delete([...this.#known.keys()][0])
+        this.#verify(from)
+        const connection = this`,
+      ],
+      ['this.#host.random.next() * this.#options.period', '0'],
+      [
+        '#dial(peer: Address): void {',
+        '#dial(peer) { this.#host.setTimer(String(peer), this.#options.dialTimeout, peer)',
+      ],
+      [
+        'onTimer(): void {',
+        `onTimer(name, dialed) {
+          if (this.#dials.has(dialed)) this.#giveUp(dialed)
+          if (name !== 'beat') return this.#dialMore()`,
+      ],
+      ["else this.#host.send(from, { type: 'bye' })", "if (message.type === 'bye') this.#dialMore()"],
+    ],
+  },
+  // Requests and idle timers may belong to a connection, and a node may keep any part of a list that exceeds the quota.
+  {
+    name: 'counts-requests-and-times-each-connection',
+    changes: [
+      ['this.#requested.add(peer)', 'this.#connections.get(peer).owed++'],
+      ['this.#requested.has(from)', 'this.#connections.get(from).owed > 0'],
+      ['this.#requested.delete(from)', 'this.#connections.get(from).owed--'],
+      ['of addresses)', 'of addresses.toReversed())'],
+      ['lastSeen: this.#host.now })', 'owed: 0 }); this.#touch(peer)'],
+      ['connection.lastSeen = this.#host.now', 'this.#touch(from)'],
+      ['this.#requested.delete(peer)', 'this.#host.cancelTimer(String(peer))'],
+      [
+        'onTimer(): void {',
+        `#touch(peer) {
+          this.#connections.get(peer).lastSeen = this.#host.now
+          this.#host.setTimer(String(peer), this.#options.silence)
+        }
+        onTimer(name) {
+          if (name !== 'beat') return this.#disconnect(Number(name), 'silence')`,
+      ],
+    ],
+  },
 ]

@@ -59,4 +59,26 @@ export const validDesigns: readonly ValidDesign[] = [
       ['new Set(message.ids)', 'message.ids.toReversed()'],
     ],
   },
+  // A node may push before it delivers, rebuild each message, and start its rounds at once.
+  {
+    name: 'pushes-first-and-announces-at-once',
+    changes: [
+      ['if (rumor.ttl > 0) this.#push(rumor, from)', ''],
+      [
+        'this.#rumors.set(rumor.id, rumor)',
+        `const { ttl, payload, id } = rumor
+        if (ttl >= 1) this.#push({ ttl, payload, id, type: 'rumor' }, from)
+        this.#rumors.set(id, payload)`,
+      ],
+      ['{ ...rumor, ttl: 1 }', "{ ttl: 1, payload: rumor, id, type: 'rumor' }"],
+      ['sample(others, this.#options.fanout)', 'sample(others, others.length).slice(-this.#options.fanout)'],
+      ["setTimer('repair', repairInterval)", "setTimer('repair', Math.max(0, this.#nextRoundAt - this.#host.now))"],
+      [
+        'onTimer(): void {',
+        `#nextRoundAt = 0
+        onTimer(): void {
+          this.#nextRoundAt = this.#host.now + this.#options.repairInterval`,
+      ],
+    ],
+  },
 ]

@@ -51,4 +51,29 @@ export const validDesigns: readonly ValidDesign[] = [
     name: 'breaks-ties-by-hash',
     changes: [['JSON.stringify(a.value) > JSON.stringify(b.value)', 'digest([a]) < digest([b])']],
   },
+  // A deletion may lose a tie, a loss may be reported first, and neither storage keys nor subranges have a fixed form.
+  {
+    name: 'saves-tuples-and-reports-losses-first',
+    changes: [
+      [
+        'JSON.stringify(a.value) > JSON.stringify(b.value)',
+        'a.value !== null && (b.value === null || a.value < b.value)',
+      ],
+      [
+        'set(entry.key, { ...entry })',
+        'set(hash(entry.key), [entry.writer, String(entry.time), entry.value, entry.key])',
+      ],
+      [
+        'this.#learn(saved)',
+        'this.#learn(saved.map(([writer, time, value, key]) => ({ writer, time: Number(time), value, key })))',
+      ],
+      ["this.#host.report('overwritten', { ...before })", ''],
+      [
+        'this.#find(entry.key)',
+        `this.#find(entry.key)
+        if (before && entry.time <= before.time) this.#host.report('overwritten', before)`,
+      ],
+      ['hexDigits.map', 'hexDigits.toReversed().map'],
+    ],
+  },
 ]

@@ -45,4 +45,24 @@ export const validDesigns: readonly ValidDesign[] = [
       ['#promote(slot: number, address: Address): void {', '#promote(slot, address) {\nthis.#queued.delete(slot)'],
     ],
   },
+  // Contests may survive a restart, the first newcomer may keep its place, and choose() may alternate between the maps.
+  {
+    name: 'saves-contests-and-alternates-maps',
+    changes: [
+      [
+        "this.#host.storage.set('table', saved)",
+        "this.#host.storage.set('table', JSON.stringify({ ...saved, waiting: [...this.#waiting] }))",
+      ],
+      ["this.#host.storage.get('table') as Saved | undefined", "JSON.parse(this.#host.storage.get('table') ?? 'null')"],
+      [
+        'if (saved === undefined) return',
+        `if (saved === null) return this.save()
+        for (const [slot, address] of saved.waiting) this.#waiting.set(slot, address)`,
+      ],
+      ['of saved.heard)', 'of saved.heard.toReversed())'],
+      ['else this.#waiting.set', 'else if (!this.#waiting.has(slot)) this.#waiting.set'],
+      ['#key = 0', '#key = 0; #draws = 0'],
+      ['random.chance(0.5)', 'this.#draws++ % 2'],
+    ],
+  },
 ]
