@@ -323,6 +323,12 @@ export const mistakes: readonly Mistake[] = [
     says: /report it as learned\n.*it reported nothing/,
   },
   {
+    name: 'rounds-large-times',
+    changes: [['return a.time > b.time', 'return Math.fround(a.time) > Math.fround(b.time)']],
+    task: 'merge',
+    says: /times up to 2\^53 - 1/,
+  },
+  {
     name: 'refuses-an-empty-key',
     changes: [['const time = (', 'if (!key) return\nconst time = (']],
     task: 'write',

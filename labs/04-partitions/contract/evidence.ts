@@ -113,13 +113,19 @@ export function entriesIn(message: unknown): readonly StoreEntry[] {
   return Array.isArray(entries) ? entries.filter(isStoreEntry) : []
 }
 
+/** The lab allows any safe integer as a time, whereas the engine's replicas stop at 2^48. */
+export function isEntry(value: unknown): value is StoreEntry {
+  const fields = fieldsOf(value)
+  return Number.isSafeInteger(fields.time) && isStoreEntry({ ...fields, time: 1 })
+}
+
 export function isSame(a: unknown, b: unknown): boolean {
   return a === b || (a !== undefined && b !== undefined && serialize(a) === serialize(b))
 }
 
 /** Formats an entry as `coin 3 = "p7" (time 2, writer 5)`, and any other value as it is. */
 export function formatEntry(entry: unknown): string {
-  if (!isStoreEntry(entry)) return show(entry)
+  if (!isEntry(entry)) return show(entry)
   return `${formatKey(entry.key)} = ${show(entry.value)} (time ${entry.time}, writer ${entry.writer})`
 }
 

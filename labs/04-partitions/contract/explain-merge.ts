@@ -1,8 +1,8 @@
 /** Says how a result of merge() is wrong. */
 import type { Data } from '@peerlab/engine'
 import { show, type RuleFacts } from '@peerlab/engine/judging'
-import { isStoreEntry, merge, type StoreEntry } from '@peerlab/engine/protocols'
-import { entriesIn, formatEntry, isSame } from './evidence.ts'
+import { merge, type StoreEntry } from '@peerlab/engine/protocols'
+import { entriesIn, formatEntry, isEntry, isSame } from './evidence.ts'
 import { drawVersions, findDifferences } from './figures.ts'
 
 type Store = readonly StoreEntry[]
@@ -14,9 +14,9 @@ type Probe<Result> = Generator<readonly ['merge', Store, Store], Result, Data>
 export function* explainMerge(mine: Store, theirs: Store, result: unknown, goal: string): Probe<RuleFacts> {
   const expected = merge(mine, theirs)
   const comparison = compareStores(expected, result)
-  if (!Array.isArray(result) || !result.every(isStoreEntry))
+  if (!Array.isArray(result) || !result.every(isEntry))
     return { should: 'merge() should return an array of entries', but: `it returned ${show(result)}`, comparison }
-  const entries = entriesIn({ entries: result })
+  const entries: Store = result
   const repeated = entries.find(({ key }, i) => entries.findIndex((each) => each.key === key) < i)
   if (repeated !== undefined)
     return { should: 'merge() should return one entry per key', but: `it repeated ${show(repeated.key)}`, comparison }
