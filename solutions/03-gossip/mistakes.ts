@@ -381,6 +381,12 @@ export const mistakes: readonly Mistake[] = [
     says: /original payload/,
   },
   {
+    name: 'publishes-only-truthy-payloads',
+    changes: [['const { ttl } =', 'if (!payload) return\nconst { ttl } =']],
+    task: 'spread',
+    says: /whose payload is 0/,
+  },
+  {
     name: 'serves-only-truthy-payloads',
     changes: [['rumor !== undefined', 'rumor?.payload']],
     task: 'repair',

@@ -12,6 +12,7 @@ import {
   neverEchoes,
   respectsFanout,
 } from './properties.ts'
+import { publishes } from './publisher.ts'
 import { reaches, reachesWithinTtl } from './reach-properties.ts'
 import { announcesForRepairRounds, repairDisabledAtZero } from './repair-properties.ts'
 import { requestsMissingRumors, servesRequestedRumors } from './request-properties.ts'
@@ -92,7 +93,10 @@ export function edgeCases(draw: Draw) {
     /** The same unusual rumors, for every task that handles a rumor. */
     unusual: {
       deliver: pushUnusual(deliversFirstCopies),
-      spread: [{ spec: alone({}, receiveUnusual(10, 1)), properties: [forwardsPayloads] }],
+      spread: [
+        { spec: alone({}, receiveUnusual(10, 1)), properties: [forwardsPayloads] },
+        publishes(falsyPayloads, star({})),
+      ],
       once: pushUnusual(dropsDuplicates),
       ttl: pushUnusual(countsHops),
       fanout: pushUnusual(respectsFanout),
