@@ -53,4 +53,26 @@ export const validDesigns: readonly ValidDesign[] = [
       ['this.#level < unitsPerToken', 'this.#level < unitsPerToken - 0.01'],
     ],
   },
+  // The starter promises a decay of less than 1, and a score may decay continuously.
+  {
+    name: 'decays-continuously-by-less-than-one',
+    changes: [
+      ['this.#options = options', "this.#options = options\nif (options.decay >= 1) throw new RangeError('decay')"],
+      ['Math.floor(this.#host.now / 1000)', 'this.#host.now / 1000'],
+      ['*= this.#options.decay', '*= this.#options.decay ** (second - account.second)'],
+      ['account.second++', 'account.second = second'],
+    ],
+  },
+  // The server can work out when a ban ends as soon as it begins.
+  {
+    name: 'computes-the-end-of-each-ban',
+    changes: [
+      ['account.score <= this.#options.graylistAt', 'account.second <= account.bannedUntil'],
+      [
+        'account.score--',
+        `const { graylistAt, decay } = this.#options
+        account.bannedUntil = account.second + Math.log(graylistAt / --account.score) / Math.log(decay)`,
+      ],
+    ],
+  },
 ]

@@ -1,5 +1,14 @@
 import type { RunSpec } from '@peerlab/engine'
-import { act, inject, labContract, sinceRevision, type Draw } from '@peerlab/engine/judging'
+import {
+  act,
+  inject,
+  judgeCases,
+  labContract,
+  sinceRevision,
+  type Draw,
+  type Outcome,
+  type SubjectFactory,
+} from '@peerlab/engine/judging'
 import { GuardedServer } from '@peerlab/engine/protocols'
 import {
   dropsLateRequests,
@@ -89,7 +98,8 @@ export const contract = labContract<DosEvidence>({
         properties: [rejectsGraylistedPeers, enforcesRateLimit(), admitsWithinRateLimit()],
         together: true,
       },
-      ...scripted(draw, 'threshold', 'decay'),
+      ...scripted(draw, 'decay'),
+      ...sinceRevision(2, draw, [checkThreshold(draw)]),
     ],
     forgive: [
       { spec: bursts(draw), properties: [admitsWithinRateLimit(), enforcesRateLimit()], isFullSize: true },
@@ -100,7 +110,8 @@ export const contract = labContract<DosEvidence>({
         spec: run(seed, { size: 20, flooders: 10, capacity: 40, floodRate: 60, graylist: -30 }),
         properties: [enforcesRateLimit(), rejectsGraylistedPeers, servesHonestRequests(0.95, 'flood')],
       })),
-      ...scripted(draw, 'perPeer', 'threshold', 'decay'),
+      ...scripted(draw, 'perPeer', 'decay'),
+      ...sinceRevision(2, draw, [checkThreshold(draw)]),
     ],
     exact: [
       { spec: fractionalRefills(draw), properties: [admitsWithinRateLimit(0), enforcesRateLimit(0)] },
@@ -146,6 +157,25 @@ function scripted(draw: Draw, ...names: (keyof ReturnType<typeof scriptedCases>)
   const cases = scriptedCases(draw)
   const selected = names.map((name) => cases[name])
   return sinceRevision(2, draw, selected)
+}
+
+/**
+ * A score that decays continuously stays at the threshold only if the decay rounds to 1, but the starter promises less
+ * than 1. Code passes if it's right with any of these decays.
+ */
+function checkThreshold(draw: Draw): (subject: SubjectFactory) => Promise<Outcome> {
+  const { spec, properties } = scriptedCases(draw).threshold
+  const withDecay = (decay: number) => [
+    { spec: { ...spec, labOptions: { decay } }, properties: [...always, ...properties], isFullSize: decay < 1 },
+  ]
+  return async (subject) => {
+    const harness = { subject, reference: contract.reference!, class: 'GuardedServer', interpret: dosEvidence }
+    for (const decay of [0.9999, 1 - Number.EPSILON / 2]) {
+      const outcome = await judgeCases(withDecay(decay), harness)
+      if (outcome.finding === undefined) return outcome
+    }
+    return judgeCases(withDecay(1), harness)
+  }
 }
 
 const drip = { size: 24, attack: 'drip', floodRate: 2, honestRate: 0.5, parts: 4, patience: 2000, duration: 14_000 }

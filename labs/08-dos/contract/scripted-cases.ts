@@ -19,9 +19,6 @@ const graylistAt = -5
 /** A bucket refills in 10 ms, which is too short for continuous decay to matter. */
 const scoring = { burst: 1, allowedPerPeer: 100, graylist: graylistAt, duration: 5000 }
 
-/** This keeps a score exactly at the threshold, even if it decays continuously. */
-const noDecay = 1
-
 const garbage = [
   ...['hello', 'hello', 'response', 'Request'].map((type) => ({ type, number: 1 })),
   ...[1.5, '1', null, 2 ** 53].map((number) => ({ type: 'request', number })),
@@ -112,7 +109,7 @@ export function scriptedCases(draw: Draw) {
     simultaneous: drains(sameInstant, requestsAt(repeat(burst + 1, 1))),
     perPeer: drains(drain(1, 1), drain(2, 1), drain(3, 250), drain(4, 2000)),
     threshold: {
-      spec: { ...scriptedRun(seed, { ...scoring, decay: 0.9999 }, nearThreshold), labOptions: { decay: noDecay } },
+      spec: scriptedRun(seed, { ...scoring, decay: 0.9999 }, nearThreshold),
       properties: [graylistsAtThreshold],
     },
     decay: { spec: scriptedRun(seed, { ...scoring, decay: 0.5 }, decaying.flat()), properties: [graylistsAtThreshold] },
