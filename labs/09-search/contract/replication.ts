@@ -9,7 +9,8 @@ export const routesHitBack = rule(
   (delivery, { copying }, evidence) => {
     const { event, message, isOpen, previous, optionalHop, firstSeen } = delivery
     if (message.type !== 'hit' || isOpen || previous === undefined || copying === 0) return undefined
-    if (optionalHop !== undefined && evidence.sentBy(event.number).length === 0) return undefined
+    const isDropped = evidence.sentBy(event.number).length === 0
+    if (optionalHop !== undefined && (isDropped || previous === optionalHop)) return undefined
     const misrouted = evidence.sentBy(event.number).find(({ to }) => to !== previous)
     return {
       sends: { to: previous, message: { type: 'hit', id: message.id, item: message.item, holders: message.holders } },

@@ -26,8 +26,8 @@ const receive = (message: Data, delay = 0, from = '$n%7+1'): RepeatStep => ['inj
 const walk = (id: string, item = 'opera', steps: Data = 1): Data => ({ type: 'walk', id, item, asker: 7, steps })
 const hit = (id: string, item = 'song 1'): Data => ({ type: 'hit', id, item, holders: [5] })
 const check = (id: string, steps: Data = 4): Data => ({ type: 'check', id, item: 'song 1', steps })
-/** A real walker has moved on between two of its checks. */
-const nextCheck = receive(check('s0', '$n*4+4'))
+/** A real walker moves on between its checks. The steps stay below 200, because large ones cost points only in `walk`. */
+const nextCheck = (walkers: number): RepeatStep => receive(check('s0', `$n/${walkers}+4`))
 
 /** The scenario numbers its searches, so operation `$n` starts the search `s$n`. */
 const search: RepeatStep = ['search-rare', { node: 0 }]
@@ -40,7 +40,6 @@ function delivered(...steps: readonly RepeatStep[]): readonly RepeatStep[] {
 // The limits in the README.
 const remembers = { count: 1000, time: 600_000 }
 const maxActiveSearches = 300
-const maxTtl = 100_000
 
 const hour = 3_600_000
 const day = 86_400_000
@@ -49,7 +48,7 @@ const day = 86_400_000
 function longSearch(): Schedule {
   const schedule = new Schedule().add({ operation: [search], times: 1, every: 0, n: 0, by: 1 })
   const note = () => 'This test keeps one search alive for a long time. Each check shows that a walker is still out'
-  while (schedule.now < 25 * day) schedule.wait(4 * hour).run([nextCheck], 1, 1, note)
+  while (schedule.now < 25 * day) schedule.wait(4 * hour).run([nextCheck(1)], 1, 1, note)
   return schedule.add({ operation: [receive(hit('s0'))], times: 1, every: 0, n: 0, by: 1 })
 }
 
@@ -92,7 +91,7 @@ export function soak(draw: Draw) {
     walk: [
       volumeSoak({
         ...walkers,
-        spec: network({ checkEvery: 1024, steps: maxTtl }),
+        spec: network({ checkEvery: 1024, steps: 100_000 }),
         operation: delivered(receive(walk('x$n', 'opera', '$n*64+1'))),
         operations: 1100,
         properties: [forwardsWalker, followsLinks],
@@ -117,11 +116,11 @@ export function soak(draw: Draw) {
     check: [
       {
         ...longWalks,
-        spec: network({ checkEvery: 1024, steps: maxTtl }),
+        spec: network({ checkEvery: 1024, walkers: 6 }),
         unit: 'checks',
         phases: new Schedule()
           .add({ operation: [search], times: 1, every: 0, n: 0, by: 1 })
-          .run(delivered(nextCheck), 1100, 4).phases,
+          .run(delivered(nextCheck(6)), 1100, 4).phases,
         properties: [answersChecks],
       },
     ],
@@ -129,7 +128,7 @@ export function soak(draw: Draw) {
       volumeSoak({ ...timeouts, operations: 1100 }),
       clockSoak({ ...timeouts, every: 400, settle: 4000, burst: 8 }),
       {
-        spec: network({ checkEvery: 1024, steps: maxTtl, latency: 10_000, duration: 60_000 }),
+        spec: network({ checkEvery: 1024, latency: 10_000, duration: 60_000 }),
         unit: 'checks',
         settle: 0,
         phases: longSearch().phases,
