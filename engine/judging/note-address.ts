@@ -15,10 +15,17 @@ export function noteAddress(finding: Finding, evidence: Evidence): Finding {
     : []
   const address = nodeOf.translation?.addresses[Number(node)]
   const fact =
-    spec.seed === zeroAddressSeed && nodeOf(0) >= 0
+    spec.seed === zeroAddressSeed && nodeOf(0) >= 0 && mayInvolveAddressZero(finding, evidence, nodeOf)
       ? `In this run, node ${nodeOf(0)} has the address 0, which is valid but falsy.`
       : address && `Your code saw node ${node} as the address 0x${address.toString(16)}.`
   return addNote(finding, fact || undefined)
+}
+
+/** False if the finding is about a message, and neither it nor a related event has the address 0 in it. */
+function mayInvolveAddressZero({ event, focus }: Finding, { trace }: Evidence, nodeOf: NodeLookup): boolean {
+  if (event === undefined || trace.event(event).kind !== 'message') return true
+  const events = [event, ...(focus?.related ?? [])].flatMap((number) => (number ? [trace.event(number)] : []))
+  return events.some(({ peer, subject }) => [peer, ...listNodes(subject, nodeOf)].includes(nodeOf(0)))
 }
 
 /** Whether an event rejected its message, and the code never accepted one of that type with an address in it. */
