@@ -72,4 +72,28 @@ export const validDesigns: readonly ValidDesign[] = [
       ['lookup, nodes.contacts)', 'lookup, closestContacts(nodes.contacts, lookup.target, 20))'],
     ],
   },
+  // A node whose table is empty may bootstrap again, and an ID that has responded needs no second address.
+  {
+    name: 'bootstraps-again-and-skips-impostors',
+    changes: [
+      ['lookup, known)', 'lookup, known.length > 0 ? known : this.#options.contacts)'],
+      [
+        'candidates.push(',
+        "if (!candidates.some(({ id, state }) => state === 'answered' && sameId(id, contact.id))) candidates.push(",
+      ],
+    ],
+  },
+  // `Requests` doesn't have to see a message first.
+  {
+    name: 'validates-before-dispatching',
+    changes: [
+      [
+        'if (this.#requests.onMessage(',
+        `const id = ['pong', 'nodes'].includes(message.type) ? message.replyTo : message.requestId
+        if (!Number.isInteger(id) || id < 0 || !this.#isWellFormed(message)) return this.#host.report('malformed', { type: message.type })
+        if (this.#requests.onMessage(`,
+      ],
+      ['isRequest(message) && this.#isWellFormed(message)', 'true'],
+    ],
+  },
 ]

@@ -47,4 +47,26 @@ export const validDesigns: readonly ValidDesign[] = [
       ["name === 'answer'", "name === 'answer' && !this.#hasGivenUp && this.#direct === undefined"],
     ],
   },
+  // Strangers need no report, a listener has no use for a SYNC, and an empty address list needs no timer.
+  {
+    name: 'ignores-what-it-cannot-use',
+    changes: [
+      ['const { type } = message', 'const { type } = message\nif (message.token !== this.#ownToken) return'],
+      ['if (message.nonce ===', "if (this.#circuit.direction === 'outbound' && message.nonce ==="],
+      ['if (this.#hasGivenUp)', 'if (this.#hasGivenUp || this.#candidates.size === 0)'],
+      ['nonce: whole()', 'nonce: (value) => Number.isSafeInteger(value) && value >= 0'],
+    ],
+  },
+  // `keepAlive` is the longest pause, and a new attempt may end the probes of the previous one.
+  {
+    name: 'retries-keep-alives-and-pauses-between-attempts',
+    changes: [
+      ["'probe', keepAlive)", "'probe', keepAlive / 4)\nthis.#sentAt = this.#host.now"],
+      [
+        'if (this.#direct !== undefined) return',
+        "if (this.#direct !== undefined) return this.#host.setTimer('probe', Math.max(0, this.#sentAt + this.#options.keepAlive - this.#host.now))",
+      ],
+      ['this.#attempt++', "this.#attempt++\nthis.#host.cancelTimer('probe')"],
+    ],
+  },
 ]

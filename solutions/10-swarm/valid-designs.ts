@@ -65,4 +65,36 @@ export const validDesigns: readonly ValidDesign[] = [
       ['=> given.get(peer) ?? 0', '=> this.#uploads.filter(({ from }) => from === peer).length'],
     ],
   },
+  // A request can have its own timer, and a neighbor that times out can lose its slot at once.
+  {
+    name: 'times-each-request',
+    changes: [
+      ['this.#asked.set(', 'this.#host.setTimer(`request ${peer}`, this.#options.round, peer)\nthis.#asked.set('],
+      [
+        'onTimer(name: string): void {',
+        `onTimer(name: string, late): void {
+          if (name.startsWith('request')) {
+            if (this.#asked.has(late)) this.#forget(late)
+            this.#setUnchoked(this.#unchoked.filter((peer) => this.#offers.has(peer)))
+            return this.#requestPieces()
+          }`,
+      ],
+    ],
+  },
+  // The guest can be drawn first, and the other slots only have to respect three rounds of better uploads.
+  {
+    name: 'draws-the-guest-first-and-counts-better-partners',
+    changes: [
+      ['#isSending = false\n\n', '#isSending = false\n#history = []\n'],
+      [
+        'this.#given.clear()',
+        `this.#given.clear()
+        this.#history = [...this.#history.slice(-2), given]
+        const beats = (a, b) => this.#history.every((round) => round.get(a) > (round.get(b) ?? 0))`,
+      ],
+      ['=> given.get(peer) ?? 0', '=> -[...given.keys()].filter((other) => beats(other, peer)).length'],
+      ['ranked.sort((a, b) => receivedFrom', 'const guest = ranked.splice(0, 1)\nranked.sort((a, b) => receivedFrom'],
+      ['ranked.slice(slots - 1)', 'guest'],
+    ],
+  },
 ]

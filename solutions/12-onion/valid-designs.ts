@@ -55,4 +55,36 @@ export const validDesigns: readonly ValidDesign[] = [
       ['if (layer === null) return undefined', 'if (layer === null) return (this.#currentCircuit = undefined)'],
     ],
   },
+  // Layers can be built recursively, and their lengths tried in any order.
+  {
+    name: 'wraps-recursively-and-peels-shortest-first',
+    changes: [
+      [
+        '): Uint8Array {\n  const inside = textBytes(text, cellBytes - hops.length * layerBytes)',
+        `size = cellBytes): Uint8Array {
+        const inside = hops[1] ? wrap(text, site, hops.slice(1), size - layerBytes) : textBytes(text, size - layerBytes)
+        return addLayer({ command: hops[1] ? 'pass' : 'ask', address: hops[1]?.address ?? site, inside }, hops[0])`,
+      ],
+      ['cell.length; end >= layerBytes; end -=', '(cell.length % layerBytes) + layerBytes; end <= cell.length; end +='],
+    ],
+  },
+  // A forgery may be remembered by all of its bytes, and a relay owes only one response per request.
+  {
+    name: 'remembers-forgeries-and-counts-responses',
+    changes: [
+      ['has(nonce)', 'has(nonce) || this.#seenNonces.has(String.fromCharCode(...message.bytes))'],
+      [
+        "this.#host.report('refused', { reason: 'damaged' })",
+        'this.#seenNonces.add(String.fromCharCode(...message.bytes))',
+      ],
+      [
+        'bytes: inside.length',
+        'owed: 1 + (this.#circuitsByInboundKey.get(publicKey.join())?.owed ?? 0), bytes: inside.length',
+      ],
+      [
+        'this.#sendBack(circuit, cell)',
+        'if (circuit.owed === 0) return false\ncircuit.owed--\nthis.#sendBack(circuit, cell)',
+      ],
+    ],
+  },
 ]
