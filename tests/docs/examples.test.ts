@@ -54,7 +54,7 @@ describe.each(pages)('%s', (page) => {
       ...commands.map((words) => usageError(words)),
       ...mentions.map((words) => usageError(words, { isMention: true })),
     ])
-    expect(errors.flat()).toEqual([])
+    expect(errors.flat(), 'Correct the command, as its --help describes').toEqual([])
   })
 
   test('no command asks npx for Peerlab outside its directory', () => {
@@ -74,7 +74,10 @@ describe.each(pages)('%s', (page) => {
     const scripts = [...commands, ...mentions].flatMap(([program, verb, name]) =>
       program === 'npm' && verb === 'run' ? (name ?? []) : [],
     )
-    expect(scripts.filter((name) => !npmScripts.has(name))).toEqual([])
+    expect(
+      scripts.filter((name) => !npmScripts.has(name)),
+      'Name a script from package.json',
+    ).toEqual([])
   })
 })
 

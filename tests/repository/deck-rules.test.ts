@@ -37,11 +37,14 @@ test('component names are unique across modules, because slides refer to compone
     (file) => basename(file),
   )
   expect(names.length).toBeGreaterThan(0)
-  expect(names.filter((name, i) => names.indexOf(name) < i)).toEqual([])
+  expect(
+    names.filter((name, i) => names.indexOf(name) < i),
+    'Rename one of them',
+  ).toEqual([])
 })
 
-// The book saves an option's index under the prediction's ID. If options change, change the ID before you update the
-// snapshot. A new prediction is checked once you add a line with its ID, so that a new module needs only new files.
+// The book saves an option's index under the prediction's ID.
+// A new prediction is checked once you add a line with its ID, so that a new module needs only new files.
 test('a prediction keeps its options for as long as it keeps its ID', async () => {
   const predictions = modules.flatMap(({ slides }) => slides.flatMap(({ prediction }) => prediction ?? []))
   const snapshot = readFileSync(join(import.meta.dirname, 'snapshots', 'prediction-options.txt'), 'utf8')
@@ -49,7 +52,8 @@ test('a prediction keeps its options for as long as it keeps its ID', async () =
   const lines = predictions
     .filter(({ id }) => listed.has(id))
     .map(({ id, options }) => `${id}: ${options.join(' | ')}\n`)
-  await expect(lines.toSorted().join('')).toMatchFileSnapshot('snapshots/prediction-options.txt')
+  const fix = "Update snapshots/prediction-options.txt. If an option's meaning changed, also change the prediction's ID"
+  expect(lines.toSorted().join(''), fix).toBe(snapshot)
 })
 
 describe.each(modules)('deck $id', ({ id, folder, slides }) => {
@@ -90,8 +94,11 @@ describe.each(modules)('deck $id', ({ id, folder, slides }) => {
     const ids = slides.map(({ frontmatter }) => frontmatter['id'])
     const targets: (string | number)[] = []
     replaceSlideReferences(notes, (target) => String(targets.push(target)))
-    expect(targets.filter((target) => !ids.includes(target))).toEqual([])
-    expect(notes.match(/\bthe (?:next|previous) (?:slide|demo)s?\b/gi)).toBeNull()
+    expect(
+      targets.filter((target) => !ids.includes(target)),
+      'Write "slide #<id>", with an id from this deck',
+    ).toEqual([])
+    expect(notes.match(/\bthe (?:next|previous) (?:slide|demo)s?\b/gi), 'Write "slide #<id>" instead').toBeNull()
   })
 
   test("the deck has at least one slide that asks a question before its title reveals the demo's result", () => {
@@ -105,9 +112,12 @@ describe.each(modules)('deck $id', ({ id, folder, slides }) => {
     // We expect a warm-up quiz and a review quiz. Short decks are exempt.
     expect(questionSlides.length).toBeGreaterThanOrEqual(slides.length < 20 ? 0 : 2)
     for (const { questions, frontmatter } of questionSlides) {
-      expect(frontmatter['clicks']).toBe(2 * questions.length - 1)
-      for (const { options, because } of questions) {
-        expect(options.filter(({ right }) => right === true)).toHaveLength(1)
+      expect(frontmatter['clicks'], `Correct "clicks" on slide ${frontmatter['id']}`).toBe(2 * questions.length - 1)
+      for (const { question, options, because } of questions) {
+        expect(
+          options.filter(({ right }) => right === true),
+          `Mark exactly one option as right in "${question}"`,
+        ).toHaveLength(1)
         expect(options.length).toBeLessThanOrEqual(maxListLines)
         expect(countWords(because)).toBeGreaterThan(3)
       }
@@ -120,7 +130,7 @@ describe.each(modules)('deck $id', ({ id, folder, slides }) => {
     expect(new Set(predictions.map((prediction) => prediction.id)).size).toBe(predictions.length)
     for (const { options, answer } of predictions) {
       expect(options.length).toBeLessThanOrEqual(maxListLines)
-      expect(options[answer]).toBeDefined()
+      expect(options[answer], 'Set "answer" to an option\'s index, from 0').toBeDefined()
     }
   })
 
@@ -147,7 +157,9 @@ describe.each(modules)('deck $id', ({ id, folder, slides }) => {
       return lists.flatMap(({ items }) => items.map(({ name }) => name))
     })
     const used = new Set(slides.flatMap(({ frontmatter }) => sourcesOf(frontmatter)))
-    expect(new Set(listed)).toEqual(new Set([...used].map((source) => sources[source]!.name)))
+    expect(new Set(listed), "Add the source's group to a closing slide").toEqual(
+      new Set([...used].map((source) => sources[source]!.name)),
+    )
   })
 
   test('every code sample in the deck is tested and fits within the line limit', () => {

@@ -33,7 +33,7 @@ describe.each(courseModules)('$id', ({ id, title, glossary }) => {
     const missing = glossary
       .map(({ term }) => term)
       .filter((term) => !new RegExp(`(?<!\\w)${RegExp.escape(normalize(term))}(?:e?s)?(?!\\w)`).test(text))
-    expect(missing).toEqual([])
+    expect(missing, `Put the term on a slide, or remove it from the glossary in slides/${id}`).toEqual([])
   })
 
   test("the cover slide shows the module's topic next to its opening question", () => {

@@ -47,21 +47,27 @@ function invalidNames(isValid: (name: string) => boolean): string[] {
 
 describe.skipIf(files.length === 0)('house style', () => {
   it('no line has trailing whitespace', () => {
-    expect(findMatches(/[ \t\r]$/, isHandwritten)).toEqual([])
+    expect(findMatches(/[ \t\r]$/, isHandwritten), 'Remove it, and save with LF line endings').toEqual([])
   })
 
   it('code is indented with spaces', () => {
-    expect(findMatches(/\t/, (name) => code.test(name))).toEqual([])
+    expect(
+      findMatches(/\t/, (name) => code.test(name)),
+      'Replace the tabs',
+    ).toEqual([])
   })
 
   // The formatter wraps code at 120 columns but can't break long strings, so this limit catches those.
   it('no line of code exceeds 160 columns', () => {
-    expect(findMatches(/^.{161,}$/u, (name) => code.test(name))).toEqual([])
+    expect(
+      findMatches(/^.{161,}$/u, (name) => code.test(name)),
+      'Split the string',
+    ).toEqual([])
   })
 
   it('every file ends with exactly one newline', () => {
     const invalid = files.filter(({ text }) => text !== '' && !/[^\n]\n$/.test(text))
-    expect(invalid.map(({ name }) => name).filter(isHandwritten)).toEqual([])
+    expect(invalid.map(({ name }) => name).filter(isHandwritten), 'Add or remove one').toEqual([])
   })
 
   // Vitest reports an obsolete inline snapshot, but not an obsolete file.
@@ -86,21 +92,27 @@ describe.skipIf(files.length === 0)('house style', () => {
             name,
           ),
       ),
+      'Do the work or open an issue, and remove the marker',
     ).toEqual([])
   })
 
   it('no file contains a machine-specific absolute path', () => {
     const folders = ['work', 'home', 'root', 'Users']
-    expect(findMatches(new RegExp(`(?<![\\w.~-])/(?:${folders.join('|')})/`))).toEqual([])
+    expect(findMatches(new RegExp(`(?<![\\w.~-])/(?:${folders.join('|')})/`)), 'Use a relative path').toEqual([])
   })
 
   it('no file hard-codes a package registry URL', () => {
-    expect(findMatches(/\/\/[\w.-]*registry[\w-]*\.\w|^\s*"resolved": "http|^registry\s*=/)).toEqual([])
+    expect(findMatches(/\/\/[\w.-]*registry[\w-]*\.\w|^\s*"resolved": "http|^registry\s*=/), 'Remove the URL').toEqual(
+      [],
+    )
   })
 
   it('code files have kebab-case names', () => {
     const kebab = /^[a-z0-9]+(?:-[a-z0-9]+)*(?:\.[a-z0-9]+(?:-[a-z0-9]+)*)*$/
-    expect(invalidNames((name) => !code.test(name) || kebab.test(path.posix.basename(name)))).toEqual([])
+    expect(
+      invalidNames((name) => !code.test(name) || kebab.test(path.posix.basename(name))),
+      'Rename the file',
+    ).toEqual([])
   })
 
   it('every protocol file starts with a descriptive header comment', () => {
@@ -114,6 +126,9 @@ describe.skipIf(files.length === 0)('house style', () => {
   it('no protocol file exceeds 200 lines', () => {
     const isProtocol = (name: string): boolean => name.startsWith('engine/protocols/') && !name.endsWith('/index.ts')
     const long = files.filter(({ name, text }) => isProtocol(name) && text.split('\n').length > 201)
-    expect(long.map(({ name }) => name)).toEqual([])
+    expect(
+      long.map(({ name }) => name),
+      'Split the file',
+    ).toEqual([])
   })
 })

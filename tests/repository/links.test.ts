@@ -42,7 +42,9 @@ test.each(pages)('%s links only to files and headings that exist', (page) => {
 test.each(docs.filter((name) => name !== 'README.md'))('the table of contents links to docs/%s', (name) => {
   const moved = pagesBesideCode.get(`docs/${name}`)
   const link = moved === undefined ? name : `../${moved}`
-  expect(readFileSync(join(root, 'docs', 'README.md'), 'utf8')).toContain(`](${link})`)
+  expect(readFileSync(join(root, 'docs', 'README.md'), 'utf8'), 'Link the page from docs/README.md').toContain(
+    `](${link})`,
+  )
 })
 
 test.each([...pagesBesideCode])('%s points to %s', (former, current) => {

@@ -40,7 +40,7 @@ test.each(await readModules())('the script of $id quotes its captions with the r
           .map(({ spec, until, label }) => new BeatRun(spec, recordingOf(spec), until, label))
         return readValue(results.find(({ value }) => value === name) ?? { value: name }, runs, values).text
       }
-      expect.soft(quote, title).toBe(plainText(caption, read))
+      expect.soft(quote, `Correct the numbers in the notes of "${title}"`).toBe(plainText(caption, read))
     }
   }
 })

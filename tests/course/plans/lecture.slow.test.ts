@@ -69,14 +69,17 @@ describe.each([
 
   test('has no warnings, and fits its time slot', () => {
     expect(planOf(planId).warnings).toEqual([])
-    expect(slides.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(slotMinutes)
+    expect(
+      slides.reduce((sum, { minutes }) => sum + minutes, 0),
+      'Give a slide fewer minutes, or remove one',
+    ).toBeLessThanOrEqual(slotMinutes)
   })
 
   test(`has something to say on every beat, in at most ${maxWordsPerBeat} words`, () => {
     for (const slide of slides)
       for (const words of spokenBeats(slide).map((html) => countWords(withoutTags(html)))) {
-        expect.soft(words, slide.id).toBeGreaterThan(0)
-        expect.soft(words, slide.id).toBeLessThanOrEqual(maxWordsPerBeat)
+        expect.soft(words, `Add a SAY cue to ${slide.id}`).toBeGreaterThan(0)
+        expect.soft(words, `Shorten the script of ${slide.id}`).toBeLessThanOrEqual(maxWordsPerBeat)
       }
   })
 
@@ -91,7 +94,10 @@ describe.each([
   })
 
   test('gives each slide enough time for its script, demo, and vote', async () => {
-    for (const slide of slides) expect.soft(await minutesNeeded(slide), slide.id).toBeLessThanOrEqual(slide.minutes)
+    for (const slide of slides)
+      expect
+        .soft(await minutesNeeded(slide), `Give ${slide.id} more minutes, or shorten its script`)
+        .toBeLessThanOrEqual(slide.minutes)
   })
 
   test('fills most of its time slot, and leaves time for pauses and questions', async () => {
@@ -121,7 +127,7 @@ describe.each([
     for (const slide of slides) {
       const { markdown, frontmatter } = slide.source
       const presses = await countPresses(markdown!.text, markdown!.path, frontmatter['clicks'])
-      expect.soft(spokenBeats(slide), slide.id).toHaveLength(presses + 1)
+      expect.soft(spokenBeats(slide), `Give ${slide.id} ${presses} NEXT cues in the plan`).toHaveLength(presses + 1)
     }
   })
 
@@ -139,7 +145,7 @@ describe.each([
       )
       return firstUse >= 0 && !definitions.slice(0, firstUse + 1).some((text) => mention.test(text))
     })
-    expect(undefinedTerms).toEqual([])
+    expect(undefinedTerms, "Make the term bold where the plan's script first uses it").toEqual([])
   })
 })
 

@@ -38,7 +38,7 @@ describe.each(scenarios)('$id', (scenario) => {
       if (typeof metric === 'number' && points.length > 0)
         expect(points.at(-1)![1], `the chart "${label}" should end at the metric of that name`).toBeCloseTo(metric, 9)
 
-      const hint = `if this change is intended, update the digest: node tests/support/known-runs.ts ${id}`
+      const hint = `Restore the run, because links depend on it. To change it anyway, run: node tests/support/known-runs.ts ${id}`
       expect(digestOf(run), hint).toBe(known ?? digestOf(finished(id, 7, values, spec.actions, { foldPayloads: true })))
     },
   )
