@@ -1,10 +1,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { mistakesOf } from '../../cli/grading/lab/contract-of.ts'
 import { readManifests } from '../../cli/grading/lab/manifest.ts'
 import { checkTypes } from '../../cli/labs/check-types.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
 import { answerVersions, checkAnswers } from '../../cli/labs/course/answer-versions.ts'
+import { checkHints } from '../../cli/labs/course/check-hints.ts'
+import { checkRules, mustListRules, readRules } from '../../cli/labs/course/check-rules.ts'
+import { checkTaskTexts } from '../../cli/labs/course/check-steps.ts'
 import { updatedReadme } from '../../cli/labs/course/generated-readme.ts'
 import { readLabText } from '../../cli/labs/read-lab-text.ts'
 import { hasCodeBlock } from '../../course/labs/code-spans.ts'
@@ -19,7 +23,15 @@ test.each(labs)('the answers of $id lead to its reference solution', (lab) => {
 })
 
 test.each(labs)('the starter, answers, and solution of $id fit in 80 columns', (lab) => {
-  expect(longLines(lab)).toEqual([])
+  expect(longLines(lab), 'Wrap these lines').toEqual([])
+})
+
+// `module check` also finds these problems, but it grades the lab too, which a reworded task doesn't need.
+test.each(labs)('the tasks of $id are short, and have hints and a known-wrong solution for each rule', async (lab) => {
+  expect(checkHints(lab)).toBeUndefined()
+  if (lab.tasks.some(({ opens }) => opens !== undefined)) expect(checkTaskTexts(lab)).toBeUndefined()
+  const rules = readRules(lab)
+  if (rules.size > 0 || mustListRules(lab)) expect(checkRules(lab, rules, await mistakesOf(lab.id))).toBeUndefined()
 })
 
 test.each(labs)('in $id, only answers have code blocks', (lab) => {

@@ -42,17 +42,17 @@ const chapter = (id: string): Reader[] =>
   push('book/', 'apps/book/search-index', 'repository/module-names', `slides/${id}/slides`)
 
 const labText = (id: string): Reader[] => [
-  ...push('course/labs/lab-text', 'cli/labs/course/check-steps', 'cli/labs/languages/translate'),
+  ...push('cli/labs/course/check-steps', 'cli/labs/languages/translate'),
   ...push('cli/labs/check-screen', 'cli/vitest/task-text', 'labs/hints', ...mentioning(`labs/${id}`, 'README')),
   ...push(...(id.startsWith('16') ? ['labs/incidents/rules'] : [])),
-  ...only(exactly(id), push('e2e/course/labs-', 'cli/labs/watch/task-screen')),
+  ...only(exactly(id), push('cli/labs/watch/task-screen')),
 ]
 
 const labCode = (id: string): Reader[] => [
   ...labText(id),
   ...push(`labs/${id}/`, 'e2e/course/starters', 'course/labs/', 'repository/rule-ids'),
   ...push(...(id.startsWith('16') ? ['labs/incidents/'] : [])),
-  ...only(exactly(id), [...push('labs/examples'), ...release('slides/lab-pictures')]),
+  ...only(exactly(id), [...push('labs/examples', 'e2e/course/labs-'), ...release('slides/lab-pictures')]),
 ]
 
 /** Grades every known-wrong solution, valid design, and released solution. */
