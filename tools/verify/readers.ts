@@ -60,7 +60,7 @@ const labChecks = (id: string): Reader[] => only(exactly(id), release('e2e/cours
 
 const scenario = (module: string): Reader[] => [
   ...deckNumbers(module),
-  ...push(`engine/scenarios/${module}/`),
+  ...push(`engine/scenarios/${module}/`, 'tools/reference/'),
   ...only(scenarioIds(module).map(exactly).join('|'), release('engine/scenarios/registry')),
 ]
 

@@ -12,7 +12,10 @@ export interface TestRun {
 }
 
 export interface Checks {
+  /** The tests that read a changed file or are named after it. They run first, because they're the likeliest to fail. */
   readonly runs: readonly TestRun[]
+  /** The other tests that import one. */
+  readonly laterRuns: readonly TestRun[]
   /** The changed files that none of those tests looks at. */
   readonly uncovered: readonly string[]
   /** The slow tests that import a changed file from afar, which are left to CI. */
@@ -33,19 +36,23 @@ const testFiles = globSync('tests/**/*.test.ts', { cwd: projectRoot })
 /** @param importers The test files that import each changed file. */
 export function selectChecks(changes: readonly Change[], importers: ReadonlyMap<string, readonly string[]>): Checks {
   const selected = styleChecks(changes.map(({ file }) => file)).flatMap(expand)
+  const later: TestRun[] = []
   const uncovered: string[] = []
   for (const change of changes) {
     const { file } = change
-    const own = [...readersOf(change), ...ownTests(file), ...nearImporters(file, importers.get(file) ?? [])].flatMap(
-      expand,
-    )
-    if (own.length === 0) uncovered.push(file)
+    const own = [...readersOf(change), ...ownTests(file)].flatMap(expand)
+    const importing = nearImporters(file, importers.get(file) ?? []).flatMap(expand)
+    if (own.length + importing.length === 0) uncovered.push(file)
     selected.push(...own)
+    later.push(...importing)
   }
-  const runsByFile = Map.groupBy(selected, ({ file }) => file)
-  const deferred = [...new Set([...importers.values()].flat())].filter((file) => !runsByFile.has(file))
-  return { runs: mergeRuns(selected), uncovered, deferred }
+  const all = mergeRuns([...selected, ...later])
+  const { runs = [], laterRuns = [] } = Object.groupBy(all, ({ file }) => (has(selected, file) ? 'runs' : 'laterRuns'))
+  const deferred = [...new Set([...importers.values()].flat())].filter((file) => !has(all, file))
+  return { runs, laterRuns, uncovered, deferred }
 }
+
+const has = (runs: readonly TestRun[], file: string): boolean => runs.some((run) => run.file === file)
 
 /** These read every file, so they don't count as covering one. */
 function styleChecks(files: readonly string[]): Reader[] {

@@ -39,6 +39,7 @@ if (code.length > 0) {
   check('types', [process.env['npm_execpath']!, 'run', '--silent', 'types'])
 }
 await runTests(checks.runs)
+if (checks.laterRuns.length > 0) await runTests(checks.laterRuns)
 console.log(
   gaps.length === 0 ? 'All checks passed.' : ['Nothing failed, but some changes went untested.', ...gaps].join('\n'),
 )
@@ -56,7 +57,8 @@ function readChanges(commit: string): Change[] {
   }
 }
 
-function describeRuns({ runs, deferred }: Checks): string[] {
+function describeRuns({ runs: firstRuns, laterRuns, deferred }: Checks): string[] {
+  const runs = [...firstRuns, ...laterRuns]
   const slow = runs.filter(({ file }) => !isQuick(file))
   const staticChecks = code.length > 0 ? 'lint, types, ' : ''
   const leftToCi = deferred.length === 0 ? '' : `, including ${deferred.length} files that import the changed code`
@@ -78,8 +80,8 @@ function describeGaps({ uncovered }: Checks): string[] {
 
 function check(name: string, nodeArgs: readonly string[], fix = 'Fix the problems above, and try again.'): void {
   console.log(`Checking ${name} …`)
-  const { status } = spawnSync(process.execPath, nodeArgs, { cwd: projectRoot, stdio: 'inherit' })
-  if (status !== 0) fail(`Failed: ${name}.`, fix)
+  const { status, stdout, stderr } = spawnSync(process.execPath, nodeArgs, { cwd: projectRoot, encoding: 'utf8' })
+  if (status !== 0) fail(`${stdout}${stderr}\nFailed: ${name}.`, fix)
 }
 
 /** Unlike Vitest's command line, its API takes a name pattern for each file. */

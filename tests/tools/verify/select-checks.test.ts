@@ -36,6 +36,14 @@ test('of many importers, only the slow tests of other directories are left to CI
   expect(selectChecks([edit(file)], new Map([[file, importers]])).deferred).toEqual(far)
 })
 
+test("a file's own test runs before the others that import it, and only once", () => {
+  const file = 'cli/vitest/task-text.ts'
+  const importers = new Map([[file, ['tests/cli/labs/check-screen.test.ts', 'tests/cli/vitest/task-text.test.ts']]])
+  const { runs, laterRuns } = selectChecks([edit(file)], importers)
+  expect(runs.at(-1).file).toBe('tests/cli/vitest/task-text.test.ts')
+  expect(laterRuns.map((run) => run.file)).toEqual(['tests/cli/labs/check-screen.test.ts'])
+})
+
 test("every test in readers.ts exists, since a renamed one wouldn't run", () => {
   const prefixes = new Set(everydayFiles.flatMap((file) => readersOf(edit(file))).map(({ prefix }) => prefix))
   expect([...prefixes].filter((prefix) => globSync(`tests/${prefix}*`, { cwd: projectRoot }).length === 0)).toEqual([])
