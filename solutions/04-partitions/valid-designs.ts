@@ -1,6 +1,10 @@
 import type { ValidDesign } from '@peerlab/engine/judging'
 
 export const validDesigns: readonly ValidDesign[] = [
+  {
+    name: 'assumes-that-a-writer-saw-its-own-entry',
+    changes: [['before?.time === entry.time', 'before?.time === entry.time && before.writer !== entry.writer']],
+  },
   // Writes are acknowledged at the same simulated time, and after they're saved.
   {
     name: 'commits-in-groups',

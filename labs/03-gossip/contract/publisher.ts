@@ -46,7 +46,9 @@ function checkPayload(
   const delivered = effects.flatMap((each) => (each.do === 'report' && each.event === 'delivered' ? [each.detail] : []))
   const sent = effects.flatMap((each) => (each.do === 'send' ? [each.message] : []))
   const changed = [...delivered, ...sent].map(fieldsOf).find((copy) => copy.id === id && copy.payload !== payload)
-  if (delivered.length > 0 && changed === undefined) return undefined
+  // A timer or a message can lead to a later delivery.
+  const isHandled = delivered.length > 0 || effects.some((each) => each.do !== 'report')
+  if (isHandled && changed === undefined) return undefined
   return brokenRule(changed ? 'gossip/deliver-payload' : 'gossip/deliver-new', {
     should: `The publisher should deliver and send a rumor whose payload is ${show(payload)}`,
     but: changed ? `it changed the payload to ${show(changed.payload)}` : "it didn't report 'delivered'",

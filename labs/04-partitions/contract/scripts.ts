@@ -64,7 +64,8 @@ export const unusualEntries = {
   write: followsScript(storesWrites.title, unusualWrites),
   heal: followsScript(learnsChanges.title, [...ties, ...conflicts]),
   restart: followsScript(reloadsEveryChange.title, withRestarts([...ties, ...conflicts, ...unusualWrites])),
-  overwritten: [[...conflicts, ...ties], exchanges].map((steps) =>
+  // The task doesn't settle whether a writer can have missed its own entry, so the ties stay out.
+  overwritten: [conflicts, exchanges].map((steps) =>
     followsScript(reportsOverwrites.title, steps, { checksOverwrites: true }),
   ),
 }
