@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { assert, expect, test } from 'vitest'
 import { mistakesOf } from '../../cli/grading/lab/contract-of.ts'
 import { readManifests } from '../../cli/grading/lab/manifest.ts'
 import { checkTypes } from '../../cli/labs/check-types.ts'
@@ -19,7 +19,8 @@ const labs = readManifests()
 
 // `module check` grades each step.
 test.each(labs)('the answers of $id lead to its reference solution', (lab) => {
-  expect(checkAnswers(lab), `To update it, run: npm run generate -- ${lab.id} --write-solution`).toBeUndefined()
+  const problem = checkAnswers(lab)
+  assert(problem === undefined, `${problem}\nTo update it, run: npm run generate -- ${lab.id} --write-solution`)
 })
 
 test.each(labs)('the starter, answers, and solution of $id fit in 80 columns', (lab) => {
@@ -28,10 +29,11 @@ test.each(labs)('the starter, answers, and solution of $id fit in 80 columns', (
 
 // `module check` also finds these problems, but it grades the lab too, which a reworded task doesn't need.
 test.each(labs)('the tasks of $id are short, and have hints and a known-wrong solution for each rule', async (lab) => {
-  expect(checkHints(lab)).toBeUndefined()
-  if (lab.tasks.some(({ opens }) => opens !== undefined)) expect(checkTaskTexts(lab)).toBeUndefined()
+  let problem = checkHints(lab)
+  if (lab.tasks.some(({ opens }) => opens !== undefined)) problem ??= checkTaskTexts(lab)
   const rules = readRules(lab)
-  if (rules.size > 0 || mustListRules(lab)) expect(checkRules(lab, rules, await mistakesOf(lab.id))).toBeUndefined()
+  if (rules.size > 0 || mustListRules(lab)) problem ??= checkRules(lab, rules, await mistakesOf(lab.id))
+  assert(problem === undefined, `${problem}\nCorrect that in labs/${lab.id}/tasks.md.`)
 })
 
 test.each(labs)('in $id, only answers have code blocks', (lab) => {
@@ -40,7 +42,7 @@ test.each(labs)('in $id, only answers have code blocks', (lab) => {
 })
 
 test.each(labs)('the README of $id is up to date', (lab) => {
-  expect(updatedReadme(lab) === undefined, `To update it, run: npm run generate -- ${lab.id}`).toBe(true)
+  assert(updatedReadme(lab) === undefined, `To update it, run: npm run generate -- ${lab.id}`)
 })
 
 test('no answer leaves a type error', async () => {

@@ -1,7 +1,13 @@
 /** The house style's rules for a single slide. Each message says how to fix the slide. */
+import { join } from 'node:path'
+import { camelize } from 'vue'
+import { projectRoot } from '../../cli/shared/project.ts'
+import { findTags } from '../../shared/component-tags.ts'
 import { sources } from '../../slides/modules.ts'
 import { sourcesOf } from '../../slides/theme/deck/slide-sources.ts'
+import { readMembers, withoutMarker } from '../released/browser-surface.ts'
 import { countWords, listLengths, wordsOn, type Slide } from '../support/decks.ts'
+import { memoize } from '../support/memoize.ts'
 import { countPresses } from '../support/presses.ts'
 
 export const maxWords = 60
@@ -21,6 +27,8 @@ const durations = new Map<unknown, string>([
   [4, 'Four minutes'],
   [5, 'Five minutes'],
 ])
+
+const propsOf = memoize((name: string) => readMembers(join(projectRoot, `ui/demo/${name}.vue`)).map(withoutMarker))
 
 export async function slideProblems(slide: Slide): Promise<string[]> {
   const { questions, markdown, path, frontmatter } = slide
@@ -60,6 +68,13 @@ function* contentProblems(slide: Slide): Generator<string> {
     if (length > maxListLines) yield `Cut the list or table from ${length} lines to ${maxListLines}.`
   if (content.includes('<Quiz') && /\b(?:\d+|two|three|four|five|six|seven|eight) questions/i.test(title))
     yield 'Remove the number of questions from the title, because a plan can drop some.'
+  for (const { name: tag, attributes } of findTags(content, ['Demo', 'Compare'])) {
+    const props = propsOf(tag)
+    const unknown = attributes.find(
+      ({ name }) => !/^(?:class|style|v-.+)$/.test(name) && !props.includes(camelize(name)),
+    )
+    if (unknown !== undefined) yield `<${tag}> has no prop "${unknown.name}". Use one of: ${props.join(', ')}.`
+  }
   for (const [tag] of content.matchAll(/<[A-Z](?:[^>"]|"[^"]*")*>/g)) {
     const names = Array.from(tag.replace(/"[^"]*"/g, '""').matchAll(/\s:?([:@\w-]+)=/g), ([, name]) => name)
     const repeated = names.find((name, index) => names.indexOf(name) < index)

@@ -48,7 +48,10 @@ export function describeNumbers(deck: string, sentences: readonly Sentence[]): v
       const isFound = lines.some((line) =>
         numbers.length === 0 ? line.includes(expected) : hasInOrder(numbersIn(line), numbers),
       )
-      expect(isFound, `The slide or its notes need a line with the numbers of "${expected}"`).toBe(true)
+      assert(
+        isFound,
+        `The run gives "${expected}". Use those numbers on slide ${id} in slides/${deck}, or in its notes.`,
+      )
     })
   })
 }

@@ -64,7 +64,10 @@ function describeRuns({ runs: firstRuns, laterRuns, deferred }: Checks): string[
   const leftToCi = deferred.length === 0 ? '' : `, including ${deferred.length} files that import the changed code`
   return [
     `Will run: ${staticChecks}quick test files (${runs.length - slow.length}), and slower ones (${slow.length})`,
-    ...slow.map(({ file, cases }) => `  ${file}${cases === undefined ? '' : ' (only the cases for this change)'}`),
+    ...slow.map(({ file, isRelease, cases }) => {
+      const tier = isRelease ? 'test:release' : 'test:full'
+      return `  ${file} (${tier}${cases === undefined ? '' : ', only the cases for this change'})`
+    }),
     `Left to CI: the other slow tests and browser tests${leftToCi}. To run them: npm run test:full`,
   ]
 }

@@ -71,7 +71,7 @@ describe.each([
     expect(planOf(planId).warnings).toEqual([])
     expect(
       slides.reduce((sum, { minutes }) => sum + minutes, 0),
-      'Give a slide fewer minutes, or remove one',
+      `In course/plans/${planId}.yaml, give a slide fewer minutes, or remove one`,
     ).toBeLessThanOrEqual(slotMinutes)
   })
 

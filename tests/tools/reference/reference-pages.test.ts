@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findScenario } from '@peerlab/engine'
-import { expect, test } from 'vitest'
+import { assert, expect, test } from 'vitest'
 import { Command } from '../../../cli/shared/help/command.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { cliReference } from '../../../tools/reference/cli-reference.ts'
@@ -10,7 +10,7 @@ import { scenarioReference } from '../../../tools/reference/scenario-reference.t
 
 test.each(Object.entries(referencePages()))('%s matches the code that it is generated from', (path, expected) => {
   const actual = readFileSync(join(projectRoot, path), 'utf8')
-  expect(actual, `${path} is out of date. To regenerate it, run: npm run generate`).toBe(expected)
+  assert(actual === expected, `${path} is out of date. To regenerate it, run: npm run generate`)
 })
 
 test('the CLI reference shows literals as code, links to the manual, and escapes table syntax', () => {
