@@ -111,8 +111,8 @@ describe.each(modules)('deck $id', ({ id, folder, slides }) => {
     const questionSlides = slides.filter(({ questions }) => questions.length > 0)
     // We expect a warm-up quiz and a review quiz. Short decks are exempt.
     expect(questionSlides.length).toBeGreaterThanOrEqual(slides.length < 20 ? 0 : 2)
-    for (const { questions, frontmatter } of questionSlides) {
-      expect(frontmatter['clicks'], `Correct "clicks" on slide ${frontmatter['id']}`).toBe(2 * questions.length - 1)
+    for (const { title, questions, frontmatter } of questionSlides) {
+      expect(frontmatter['clicks'], `Correct "clicks" on the slide "${title}"`).toBe(2 * questions.length - 1)
       for (const { question, options, because } of questions) {
         expect(
           options.filter(({ right }) => right === true),
