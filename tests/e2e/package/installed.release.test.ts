@@ -199,7 +199,7 @@ it("installs offline with the commands on the presenter's install page", async (
     const [, install = ''] = /<pre>npm (install [^\n]*)\nnpx peerlab init</.exec(page) ?? []
     const offlineFlags = [`--registry=${address}/registry/`, `--cache=${join(tempDir, 'empty-cache')}`]
     // Run npm asynchronously, because this process has to serve its requests.
-    await promisify(execFile)('npm', [...install.split(' '), ...offlineFlags], {
+    await promisify(execFile)('npm', [...install.split(' '), ...offlineFlags, '--no-update-notifier'], {
       cwd: folder,
       env,
       shell: process.platform === 'win32',
