@@ -51,6 +51,19 @@ const storedRevisions: Record<string, Revisions> = {
     '14-storage': 3,
     '15-design': 2,
   },
+  be86743: {
+    '01-download': 4,
+    '02-discovery': 4,
+    '03-gossip': 4,
+    '04-partitions': 4,
+    '05-eclipse': 3,
+    '06a-multiaddr': 3,
+    '06b-kademlia': 4,
+    '07-nat': 4,
+    '08-dos': 4,
+    '10-swarm': 4,
+    '12-onion': 4,
+  },
 }
 
 /**

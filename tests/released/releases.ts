@@ -15,6 +15,7 @@ export const releases = [
   'a5f0013',
   'cc16300',
   '73637a2',
+  'be86743',
 ]
 
 /** The contents of a lab's files, by name. */
