@@ -5,3 +5,11 @@ export const formerModuleNames: { readonly [name: string]: string } = {
   BitTorrent: '10-swarms',
   'Production outages': '16-production',
 }
+
+/** Numbers that used to select a lab because they're part of its own, and that no other lab has. */
+export const formerLabNumbers: { readonly [lab: string]: string } = {
+  '16d-slow-confirmations': '6d',
+  '16e-finality-lag': '6e',
+  '16f-slow-lookups': '6f',
+  '16g-on-call': '6g',
+}

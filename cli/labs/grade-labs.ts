@@ -1,16 +1,18 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { assignedSeed } from '@peerlab/engine/judging'
+import { withoutOptional } from '../../course/labs/manifest.ts'
 import { exitOnSignals } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { exitCodes, UsageError } from '../shared/failure.ts'
+import { formatArgument } from '../shared/format.ts'
 import { escapeWorkflowCommands, sanitizeForLog } from '../grading/formats/format.ts'
 import { platformStudents } from '../grading/formats/platform-students.ts'
 import { createReportFile } from '../grading/formats/report-file.ts'
 import { ProgressFile } from './progress.ts'
 import { requireLab } from './resolve-lab.ts'
 import { foldersOf, labsFolder } from '../grading/lab/lab-folders.ts'
-import { readManifests, withoutOptional, type Manifest } from '../grading/lab/manifest.ts'
+import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { Grader } from '../grading/grader.ts'
 import { readKey } from '../grading/key.ts'
 import { toPublishedReport, type LabReport, type TaskVerdict } from '../grading/report.ts'
@@ -162,15 +164,19 @@ function findAssignedSeeds(
  * submission.
  */
 function labToGrade(text: string): Manifest {
-  const folder = resolve(text)
-  const isPath = /[\\/]/.test(text) && existsSync(folder)
-  if (isPath && realpathSync(dirname(folder)) !== realpathSync(labsFolder)) {
+  if (/[\\/.]/.test(text) && existsSync(text) && !isInLabs(resolve(text))) {
+    const isFile = statSync(text).isFile()
     throw new UsageError(
-      `${text} is a directory outside ${labsFolder}.`,
-      `To grade the files in it, use --submission ${text}`,
+      `${text} is a ${isFile ? 'file' : 'directory'} outside ${labsFolder}.`,
+      `To grade ${isFile ? 'it' : 'the files in it'}, use --submission ${formatArgument(isFile ? dirname(text) : text)}`,
     )
   }
   return requireLab(text)
+}
+
+function isInLabs(path: string): boolean {
+  if (!existsSync(labsFolder) || dirname(path) === path) return false
+  return realpathSync(path) === realpathSync(labsFolder) || isInLabs(dirname(path))
 }
 
 function requireDirectory(submission: string): string {

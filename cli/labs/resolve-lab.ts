@@ -1,10 +1,11 @@
-import { realpathSync } from 'node:fs'
-import { basename, relative, sep } from 'node:path'
+import { existsSync, realpathSync } from 'node:fs'
+import { relative, sep } from 'node:path'
 import { messageBoard } from '../../course/labs/message-board.ts'
 import { UsageError } from '../shared/failure.ts'
 import { closestNumbered } from '../shared/suggest.ts'
-import { labsFolder } from '../grading/lab/lab-folders.ts'
-import { findManifest, isExtra, readManifests, UnknownLab, type Manifest } from '../grading/lab/manifest.ts'
+import { labsFolder, manifestFiles } from '../grading/lab/lab-folders.ts'
+import { findManifest, isExtra, matchLab, readManifests, type Manifest } from '../grading/lab/manifest.ts'
+import { matchLabs } from '../grading/lab/match-names.ts'
 import { fuzzerSeed, withFuzzer } from '../grading/lab/with-fuzzer.ts'
 import { editedAtMs, isComplete, labsInWorkspace, labToContinue } from './next-step.ts'
 import type { ProgressFile } from './progress.ts'
@@ -43,20 +44,34 @@ export function requireTask(lab: string, task: string): Manifest {
   throw new UsageError(`Lab ${manifest.id} has no task "${task}".`, `Available tasks: ${ids.join(', ')}`)
 }
 
-/** Finds a lab by name, and throws a usage error if there's no match. */
+/** Splits `3/once` or `labs/03-gossip/once` into a lab and a task. Any other name or path has no task. */
+export function splitTask(target: string): readonly [lab: string, task?: string] {
+  const [, lab, task] = /^(.*\w)\/([\w-]+)$/.exec(target) ?? []
+  if (lab === undefined || task === undefined || lab === 'labs' || existsSync(target)) return [target]
+  // The path of a scenario file may leave out its extension.
+  const isInLab = /\blabs\/[^/]+$/.test(lab) && !existsSync(`${target}.ts`)
+  return isInLab || !lab.includes('/') ? [lab, task] : [target]
+}
+
+/** Finds a lab by name, and throws a usage error unless exactly one fits. */
 export function requireLab(name: string): Manifest {
-  try {
-    return findManifest(name)
-  } catch (error) {
-    if (!(error instanceof UnknownLab)) throw error
-    if (basename(name) === messageBoard.id) throw notALab()
-    const [lab = '', task] = name.split('/')
-    if (task && error.known.includes(lab))
-      throw new UsageError(`Expected a lab, but got "${name}".`, `Use just the lab's name: ${lab}`, error)
-    const guess = closestNumbered(name, error.known)
-    const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
-    throw new UsageError(`Unknown lab "${name}".${hint}`, `Available labs: ${error.known.join(', ')}`, error)
+  // Another lab's manifest may be invalid.
+  if (manifestFiles().has(name)) return findManifest(name)
+  const manifests = readManifests()
+  const matches = matchLabs(manifests, name)
+  if (matches.length === 1) return matches[0]!
+  if (matches.length > 1) {
+    const choices = matches.map(({ id }) => id).join(', ')
+    throw new UsageError(`"${name}" matches more than one lab.`, `Choose one of these: ${choices}`)
   }
+  if (name.toLowerCase().split(/[\\/]/).includes(messageBoard.id)) throw notALab()
+  const parent = matchLab(manifests, splitTask(name)[0])
+  if (parent !== undefined)
+    throw new UsageError(`Expected a lab, but got "${name}".`, `Use just the lab's name: ${parent.id}`)
+  const ids = manifests.map(({ id }) => id)
+  const guess = closestNumbered(name, ids)
+  const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
+  throw new UsageError(`Unknown lab "${name}".${hint}`, `Available labs: ${ids.join(', ')}`)
 }
 
 function notALab(): UsageError {

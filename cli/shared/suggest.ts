@@ -24,8 +24,16 @@ export function closest(word: string, candidates: Iterable<string>): string | un
   return best?.candidate
 }
 
-/** Like {@link closest}, but also matches without the numeric prefix, so that `gosip` finds 03-gossip. */
+/**
+ * Returns the ID that a word is a typo of, with or without its number, so that `gosip` finds 03-gossip. It's stricter
+ * than {@link closest}, because two edits turn `dht` into `nat`.
+ */
 export function closestNumbered(word: string, ids: readonly string[]): string | undefined {
-  if (ids.includes(word)) return undefined
-  return closest(word, ids) ?? ids.find((id) => closest(word, [id.replace(/^\w+-/, '')]) !== undefined)
+  const lower = word.toLowerCase()
+  const lettersOf = (text: string): string => text.split('').sort().join('')
+  const isTypo = (typed: string, name: string): boolean =>
+    distance(typed, name) <= (lettersOf(typed) === lettersOf(name) ? 2 : Math.min(2, Math.floor(name.length / 4)))
+  return ids.find((id) => isTypo(lower, id) || isTypo(withoutNumber(lower), withoutNumber(id)))
 }
+
+export const withoutNumber = (id: string): string => id.replace(/^\d\w*-/, '')

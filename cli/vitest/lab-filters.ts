@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { isTestFile } from '../../compiler/labs/source-rules.ts'
+import { withoutNumber } from '../shared/suggest.ts'
 
 export interface CommandLine {
   readonly filter: readonly string[]
@@ -51,5 +52,3 @@ function startsName(testFile: string, filter: string): boolean {
   const name = filter.toLowerCase().replaceAll('\\', '/').replace(/:\d+$/, '')
   return [testFile, withoutNumber(testFile), basename(testFile)].some((each) => each.toLowerCase().startsWith(name))
 }
-
-const withoutNumber = (name: string): string => name.replace(/^\d\w*-/, '')

@@ -64,6 +64,12 @@ export function isExtra({ challengeOf, optional, graded }: Manifest): boolean {
   return challengeOf !== undefined || (optional === true && !graded)
 }
 
+/** Leaves out the optional labs, unless there are no others. */
+export function withoutOptional(manifests: readonly Manifest[]): readonly Manifest[] {
+  const required = manifests.filter(({ optional }) => optional !== true)
+  return required.length > 0 ? required : manifests
+}
+
 export function maxPoints({ tasks }: Manifest): number {
   return tasks.reduce((sum, { points }) => sum + points, 0)
 }

@@ -1,6 +1,7 @@
 /** Parses the values in a class file. Each function throws an error that has the line and the fix. */
 import { homedir } from 'node:os'
 import { dirname, resolve } from 'node:path'
+import { toLabId } from '../../grading/lab/manifest.ts'
 import { parseRevision, revisionsOf, type Revisions } from '../../grading/lab/revisions.ts'
 import { CliError } from '../../shared/failure.ts'
 import { quote, type YamlValue } from '../../shared/yaml-file.ts'
@@ -154,12 +155,11 @@ export function readColumns(value: YamlValue): string {
 export function readRevisions(value: YamlValue | undefined): Revisions {
   const choices = Object.entries(revisionsOf()).map(([lab, latest]) => `${lab} (1 to ${latest})`)
   const help = { noun: 'revision', fix: `These labs have revisions: ${choices.join(', ')}.` }
-  return Object.fromEntries(
-    readEntries(value, 'revisions: { 16g-on-call: 1 }').map(([lab, revision]) => [
-      lab,
-      Number(readChecked(revision, (text) => parseRevision(`${lab}=${text}`), help)),
-    ]),
-  )
+  const entries = readEntries(value, 'revisions: { 16g-on-call: 1 }').map(([name, revision]) => {
+    const lab = toLabId(name)
+    return `${lab}=${readChecked(revision, (text) => parseRevision(`${lab}=${text}`), help)}`
+  })
+  return entries.length === 0 ? {} : withLine(value!, () => parseRevision(entries.join()))
 }
 
 export type Entries = readonly (readonly [key: string, value: YamlValue])[]

@@ -1,5 +1,6 @@
 /** Implements `--reset-times` and `--set-time`, which change the times of stored uploads but never their code. */
 import { safeLine } from '../../../shared/safe-text.ts'
+import { toLabId } from '../../grading/lab/manifest.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { findStudent } from '../edit-class.ts'
@@ -79,14 +80,14 @@ export class TimeEditor {
 function parseReset(text: string, { assignments, earlier }: GradingDeclaration): TimeEdit {
   const [name = '', who] = text.split(/:(.*)/)
   const all = assignments.filter((each): each is DeclaredLabs => each.kind === 'labs')
-  const assignment = all.find((each) => each.name === name) ?? all.find((each) => each.labs.includes(name))
+  const assignment = all.find((each) => each.name === name) ?? all.find((each) => each.labs.includes(toLabId(name)))
   if (assignment === undefined) {
     throw new UsageError(
       `Invalid --reset-times: "${safeLine(name)}" isn't one of the class's labs or lab assignments.`,
       `Use one of these: ${formatNames(all.map((each) => each.name))}.`,
     )
   }
-  const labs = assignment.name === name ? assignment.labs : [name]
+  const labs = assignment.name === name ? assignment.labs : [toLabId(name)]
   const students = listStudents({ ...assignment.settings, submissions: earlier?.settings.submissions ?? [] })
   const student = who === undefined ? undefined : findStudent(who, students)
   const team = students.filter((each) => each === student || (each.group !== '' && each.group === student?.group))

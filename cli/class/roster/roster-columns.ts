@@ -1,4 +1,5 @@
 import { isChallengeId } from '../../../course/labs/challenges.ts'
+import { matchLab, readManifestsFor } from '../../grading/lab/manifest.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { closest } from '../../shared/suggest.ts'
 import { rosterFields, headersFor, normalizeHeader, type RosterField } from './column-names.ts'
@@ -122,11 +123,10 @@ export function parseColumnOverrides(
   const normalizedHeader = header.map(normalizeHeader)
   const found = new Map<RosterField, number | undefined>()
   const forLabs: (readonly [string, string])[] = []
+  const manifests = readManifestsFor(labs.filter((id) => !isChallengeId(id)))
   for (const { key, name } of columnPairs(text)) {
-    const matches = labs.filter((id) => /\w/.test(key) && id.includes(key) && !isChallengeId(id))
-    const [lab, ...others] = labs.includes(key) ? [key] : otherGrades.has(key) ? [otherGrades.get(key)!] : matches
-    const isLab = lab !== undefined && others.length === 0
-    if (!rosterFields.includes(key as RosterField) && !isLab) {
+    const lab = labs.includes(key) ? key : (otherGrades.get(key) ?? matchLab(manifests, key)?.id)
+    if (!rosterFields.includes(key as RosterField) && lab === undefined) {
       const all = [...rosterFields, ...otherGrades.keys()].join(', ')
       throw new UsageError(
         `Invalid entry "${key}${name === '' ? '' : `=${name}`}" in ${spell('columns')}.`,

@@ -5,20 +5,9 @@ import { FileRefused, readText } from '../../../shared/read-text.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { isInstalled } from '../../shared/project.ts'
 import { labsFolder, manifestFiles } from './lab-folders.ts'
+import { matchLabs } from './match-names.ts'
 
 export { isExtra, maxPoints, starterNames, type Manifest, type ManifestTask } from '../../../course/labs/manifest.ts'
-
-export class UnknownLab extends RangeError {
-  override readonly name = 'UnknownLab'
-  readonly lab: string
-  readonly known: readonly string[]
-
-  constructor(lab: string, known: readonly string[]) {
-    super(`unknown lab "${lab}" (available labs: ${known.join(', ')})`)
-    this.lab = lab
-    this.known = known
-  }
-}
 
 /** Returns the manifests in course order. */
 export function readManifests(): Manifest[] {
@@ -37,12 +26,6 @@ export function readManifestsFor(labs: readonly string[]): Manifest[] {
   return [...manifestFiles()].filter(([lab]) => labs.includes(lab)).map(([lab, file]) => readManifest(lab, file))
 }
 
-/** Leaves out the optional labs, unless there are no others. */
-export function withoutOptional(manifests: readonly Manifest[]): readonly Manifest[] {
-  const required = manifests.filter(({ optional }) => optional !== true)
-  return required.length > 0 ? required : manifests
-}
-
 function readManifest(lab: string, path: string): Manifest {
   try {
     return JSON.parse(readText(path, fileKinds.manifest)) as Manifest
@@ -57,32 +40,22 @@ function restoreAdvice(path: string): string {
   return isInstalled ? 'To restore it, run: npx peerlab init' : `To restore it, run: git checkout ${path}`
 }
 
-/**
- * Finds a lab by its ID, its path, or a unique substring of its ID. Both `gossip` and `labs/03-gossip/` match
- * 03-gossip. A task such as `17-full-node/eclipse` matches nothing, even if it's named like another lab.
- */
+/** Throws a `RangeError` unless the name selects one lab. For a user's input, `requireLab()` has better errors. */
 export function findManifest(name: string): Manifest {
   // Grading a class looks up IDs for every submission, so avoid parsing the other manifests.
   const file = existsSync(labsFolder) ? manifestFiles().get(name) : undefined
   if (file !== undefined) return readManifest(name, file)
   const manifests = readManifests()
-  const [last = '', parent = ''] = name.split(/[\\/]/).filter(Boolean).reverse()
-  const isTask = matchLab(manifests, parent)?.tasks.some(({ id }) => id === last)
-  const manifest = matchLab(manifests, last)
-  if (manifest !== undefined && !isTask) return manifest
-  throw new UnknownLab(
-    name,
-    manifests.map(({ id }) => id),
-  )
+  const manifest = matchLab(manifests, name)
+  if (manifest !== undefined) return manifest
+  throw new RangeError(`unknown lab "${name}" (available labs: ${manifests.map(({ id }) => id).join(', ')})`)
 }
 
-function matchLab(manifests: readonly Manifest[], text: string): Manifest | undefined {
-  const exact = manifests.find(({ id }) => id === text)
-  if (exact !== undefined) return exact
-  const matches = manifests.filter(({ id }) => text !== '' && id.includes(text))
-  // A challenge's ID contains its parent lab's ID, which must not make the parent's name ambiguous.
-  const parents = matches.filter(({ challengeOf }) => !matches.some(({ id }) => id === challengeOf))
-  // Adding an optional lab must not make an abbreviation ambiguous, such as `7` for 07-nat.
-  const [only, ...others] = withoutOptional(parents)
-  return others.length === 0 ? only : undefined
+/** Returns undefined if no lab fits the name, or if several do. */
+export function matchLab(manifests: readonly Manifest[], text: string): Manifest | undefined {
+  const [only, other] = matchLabs(manifests, text)
+  return other === undefined ? only : undefined
 }
+
+/** Expands a lab's name to its ID, and returns any other text unchanged. */
+export const toLabId = (name: string): string => matchLab(readManifests(), name)?.id ?? name

@@ -1,5 +1,5 @@
 import { UsageError } from '../../shared/failure.ts'
-import { readManifests, type Manifest } from './manifest.ts'
+import { readManifests, toLabId, type Manifest } from './manifest.ts'
 import { challengeIdOf } from '../../../course/labs/challenges.ts'
 
 /** The revision to grade, by the ID of each lab that has several. */
@@ -33,11 +33,12 @@ export function parseRevision(text: string | undefined): Revisions {
   )
   const revisions: Record<string, number> = {}
   // PowerShell turns an unquoted comma into a space.
-  for (const choice of new Set(text.trim().split(/[\s,]+/))) {
+  for (const entry of text.trim().split(/[\s,]+/)) {
+    const choice = entry.replace(/^[^=]+/, toLabId)
     if (!choices.includes(choice))
-      throw new UsageError(`Invalid value "${choice}" for --revision.`, `Use one of ${choices.join(', ')}.`)
+      throw new UsageError(`Invalid value "${entry}" for --revision.`, `Use one of ${choices.join(', ')}.`)
     const [lab = '', revision] = choice.split('=')
-    if (lab in revisions)
+    if (lab in revisions && revisions[lab] !== Number(revision))
       throw new UsageError(`--revision lists both ${lab}=${revisions[lab]} and ${choice}.`, 'Remove one of them.')
     revisions[lab] = Number(revision)
   }

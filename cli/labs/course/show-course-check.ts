@@ -5,6 +5,7 @@ import { CliError, exitCodes } from '../../shared/failure.ts'
 import { formatCount } from '../../shared/format.ts'
 import { requireLab } from '../resolve-lab.ts'
 import { readManifests } from '../../grading/lab/manifest.ts'
+import { matchLabs, matchModules, readModules } from '../../grading/lab/match-names.ts'
 import { indented, statusSymbol } from '../show-task.ts'
 import { workspaceRoot } from '../../shared/project.ts'
 import { checkCourse } from './check-course.ts'
@@ -45,16 +46,24 @@ export async function showCourseCheck(
   if (failed > 0) process.exitCode = exitCodes.checksFailed
 }
 
+/** Returns a module's ID if the name asks for its slides rather than for a lab. */
+function findSlides(name: string): string | undefined {
+  const [module, other] = matchModules(readModules(), name, () => [])
+  if (other !== undefined || courseContents().labs.some(({ id }) => id.startsWith(name))) return undefined
+  return module?.id === name || matchLabs(readManifests(), name).length === 0 ? module?.id : undefined
+}
+
 async function* findings(
   labName: string | undefined,
   deckChecks: readonly DeckCheck[],
 ): ReturnType<typeof checkCourse> {
-  const { modules, labs } = courseContents()
-  const hasOnlySlides = modules.some(({ id }) => id === labName) && !labs.some(({ id }) => id.startsWith(labName!))
+  const { modules } = courseContents()
+  const slides = labName === undefined ? undefined : findSlides(labName)
+  const hasOnlySlides = slides !== undefined
   const manifests = labName === undefined ? readManifests() : hasOnlySlides ? [] : [requireLab(labName)]
   yield* checkCourse(manifests)
   for (const module of modules) {
-    if (labName !== undefined && ![labName, manifests[0]?.module].includes(module.id)) continue
+    if (labName !== undefined && ![labName, slides, manifests[0]?.module].includes(module.id)) continue
     const lab = `slides/${module.id}`
     for (const [check, findProblems] of deckChecks) {
       try {

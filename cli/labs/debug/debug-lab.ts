@@ -14,7 +14,7 @@ import { ExecutionError, exitCodes, UsageError } from '../../shared/failure.ts'
 import { wrapLine } from '../check-screen.ts'
 import { translateFailure } from '../languages/translate.ts'
 import { ProgressFile } from '../progress.ts'
-import { requireTask, resolveLab } from '../resolve-lab.ts'
+import { requireTask, resolveLab, splitTask } from '../resolve-lab.ts'
 import { indented } from '../show-task.ts'
 import { buildDebugScript, type DebugScript } from './debug-script.ts'
 import type { DebugRequest } from './debugged-process.ts'
@@ -24,7 +24,7 @@ import { messageWithout } from '../../grading/failure-details.ts'
 /** Implements `peerlab lab debug`. `target` is a lab, or a lab and a task as in `03-gossip/once`. */
 export async function debugLab({ out }: Context, target: string | undefined, portText: string): Promise<void> {
   const requestedPort = parsePort(portText)
-  const [, lab, taskId] = /^([^/]+)\/(.+)$/.exec(target ?? '') ?? [undefined, target?.replace(/\/$/, '')]
+  const [lab, taskId] = target === undefined ? [] : splitTask(target)
   const manifest = taskId === undefined ? resolveLab(lab, new ProgressFile()) : requireTask(lab!, taskId)
   const { id } = manifest
   const language = workingLanguage(manifest)

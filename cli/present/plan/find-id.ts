@@ -1,9 +1,9 @@
 import type { DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { manifestFiles } from '../../grading/lab/lab-folders.ts'
-import { readManifestsFor, type Manifest } from '../../grading/lab/manifest.ts'
+import { readManifestsFor, readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
+import { matchLabs, matchModules } from '../../grading/lab/match-names.ts'
 import { closestNumbered } from '../../shared/suggest.ts'
 import { quote, type YamlValue } from '../../shared/yaml-file.ts'
-import { decksNamed } from '../start/deck-names.ts'
 import { readDecks } from '../start/decks.ts'
 
 export function moduleIds(course: readonly DeckSlide[]): readonly string[] {
@@ -12,35 +12,31 @@ export function moduleIds(course: readonly DeckSlide[]): readonly string[] {
 
 export function findModule(value: YamlValue, course: readonly DeckSlide[]): string {
   const ids = moduleIds(course)
-  const named = (text: string): readonly string[] =>
-    decksNamed(text, readDecks()).flatMap(({ id }) => (ids.includes(id) ? id : []))
-  return findId('module', value, ids, named)
+  return findId('module', value, ids, (text) => {
+    const decks = readDecks()
+    const modules = ids.map((id) => decks.find((deck) => deck.id === id) ?? { id })
+    return matchModules(modules, text, readPackagedManifests)
+  })
 }
 
 export function findLab(value: YamlValue): Manifest {
-  return readManifestsFor([findId('lab', value, [...manifestFiles().keys()])])[0]!
+  const id = findId('lab', value, [...manifestFiles().keys()], (text) => matchLabs(readPackagedManifests(), text))
+  return readManifestsFor([id])[0]!
 }
 
-/**
- * Accepts `03-gossip`, `gossip`, and `3`, as long as only one ID matches.
- *
- * @param named looks up the IDs for any other text, such as a title
- */
 function findId(
   kind: string,
   value: YamlValue,
   ids: readonly string[],
-  named: (text: string) => readonly string[] = () => [],
+  match: (text: string) => readonly { readonly id: string }[],
 ): string {
-  const text = value.text().toLowerCase()
+  const text = value.text()
   if (ids.includes(text)) return text
-  const abbreviated = ids.filter((id) => {
-    const [, number, name] = /^(\d\w*)-(.*)$/.exec(id) ?? []
-    return [id.toLowerCase(), name, number, number?.replace(/^0/, '')].includes(text)
-  })
-  const matches = abbreviated.length > 0 ? abbreviated : named(text)
+  const matches = match(text).map(({ id }) => id)
   if (matches.length === 1) return matches[0]!
-  const suggestion = matches[0] ?? closestNumbered(text, ids)
+  if (matches.length > 1)
+    throw value.error(`${quote(text)} matches more than one ${kind}.`, `Choose one of these: ${matches.join(', ')}`)
+  const suggestion = closestNumbered(text, ids)
   throw value.error(
     `Unknown ${kind} ${quote(value.text())}.${suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`}`,
     `Available ${kind}s: ${ids.join(', ')}.`,

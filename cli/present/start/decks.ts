@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { FoundModule, Origin } from '../../../course/modules/find-modules.ts'
+import { readPackagedManifests } from '../../grading/lab/manifest.ts'
+import { matchModules, titleOf } from '../../grading/lab/match-names.ts'
 import type { Context } from '../../shared/context.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { reinstallHint, isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
 import { closest, closestNumbered } from '../../shared/suggest.ts'
 import { hasBuildTools, installHint } from '../course-tree/build-tools.ts'
-import { decksMentioning, decksNamed, titleOf } from './deck-names.ts'
 
 /** A Markdown file that Slidev can present. */
 export interface Deck extends Origin {
@@ -50,7 +51,7 @@ export function presentableDecks({ err }: Context): Deck[] {
 
 /** Finds a deck by its ID, number, or title, or a unique part of one. For example, `3` and `Gossip` match 03-gossip. */
 export function findDeck(text: string, decks: readonly Deck[]): Deck {
-  const found = matchingDecks(text, decks)
+  const found = matchModules(decks, text, readPackagedManifests)
   if (found.length === 1) return found[0]!
   if (found.length > 1) {
     throw new UsageError(
@@ -59,17 +60,6 @@ export function findDeck(text: string, decks: readonly Deck[]): Deck {
     )
   }
   throw unknownDeckError(text, decks)
-}
-
-function matchingDecks(text: string, decks: readonly Deck[]): readonly Deck[] {
-  const lower = text.toLowerCase()
-  const exact = decks.find(({ id }) => id.toLowerCase() === lower)
-  if (exact !== undefined) return [exact]
-  const numbered = decks.filter(({ id }) => /^\d+$/.test(text) && Number.parseInt(id, 10) === Number(text))
-  if (numbered.length > 0) return numbered
-  const partial = decks.filter(({ id }) => lower !== '' && id.includes(lower))
-  if (partial.length === 1) return partial
-  return [decksNamed(text, decks), partial, decksMentioning(text, decks)].find(({ length }) => length > 0) ?? []
 }
 
 function unknownDeckError(text: string, decks: readonly Deck[]): UsageError {

@@ -1,18 +1,16 @@
+import { isLink } from '@peerlab/engine'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 
 /**
- * Matches `<lab>/<task>`, such as `10-swarm/partners`. Reports use this form for a failing run whose link is too long.
- */
-const taskPattern = /^([\w-]+)\/([\w-]+)$/
-
-/**
  * Resolves `<lab>/<task>` to the link of the smallest run in which the current code fails that task, which requires
- * grading it again. Any other argument is returned unchanged.
+ * grading it again. Reports use this form if the link is too long. Any other argument is returned unchanged.
  */
 export async function resolveTaskLink<T extends string | undefined>(target: T): Promise<T | string> {
-  const [, lab, task] = taskPattern.exec(target ?? '') ?? []
-  if (lab === undefined || task === undefined) return target
-  const { requireTask } = await import('../../labs/resolve-lab.ts')
+  // Most targets are scenarios or links, which shouldn't have to load the labs.
+  if (!target?.includes('/') || isLink(target)) return target
+  const { requireTask, splitTask } = await import('../../labs/resolve-lab.ts')
+  const [lab, task] = splitTask(target)
+  if (task === undefined) return target
   const { foldersOf } = await import('../../grading/lab/lab-folders.ts')
   const { Grader } = await import('../../grading/grader.ts')
   const { workingLanguage } = await import('../../grading/languages/index.ts')

@@ -19,7 +19,7 @@ const allPlaces: MarkPlace[] = []
 for (const target of targets) {
   const [lab = '', only] = target.split('/')
   const manifest = findManifest(lab)
-  const mistakes = (await mistakesOf(lab)).filter(({ name, task }) => [undefined, name, task].includes(only))
+  const mistakes = (await mistakesOf(manifest.id)).filter(({ name, task }) => [undefined, name, task].includes(only))
   if (only !== undefined && mistakes.length === 0) throw new RangeError(`No known-wrong solution matches ${target}`)
   const places: MarkPlace[] = []
   for (const mistake of mistakes) places.push(await showMistake(manifest, mistake))

@@ -15,7 +15,7 @@ describe("the capstone's revision", () => {
 
 describe('parseRevision', () => {
   it('accepts a revision for each of several labs', () => {
-    expect(parseRevision('16g-on-call=2, 17-full-node=1')).toEqual({ '16g-on-call': 2, '17-full-node': 1 })
+    expect(parseRevision('16g=2, 17-full-node=1')).toEqual({ '16g-on-call': 2, '17-full-node': 1 })
   })
 
   it("names the entry that doesn't exist", () => {

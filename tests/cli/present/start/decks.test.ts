@@ -30,7 +30,7 @@ describe('deck lookup', () => {
     const part = fc
       .record({ id: fc.constantFrom(...ids), from: fc.nat(20), length: fc.integer({ min: 1, max: 20 }) })
       .map(({ id, from, length }) => id.slice(from % id.length, (from % id.length) + length))
-      .filter((text) => text !== '1')
+      .filter((text) => !/^(?:\d+|-)$/.test(text))
     fc.assert(
       fc.property(part, fc.boolean(), (text, isUpper) => {
         const matches = ids.filter((id) => id.includes(text))
@@ -67,6 +67,8 @@ describe('deck lookup', () => {
     ['Kademlia', '06-libp2p'],
     ['BitTorrent', '10-swarms'],
     ['Consensus', '13-chains'],
+    ['6c', '06-libp2p'],
+    ['slides/08-dos/slides.md', '08-dos'],
     ['13-agreement', '13-chains'],
     ['Censorship resistance', '15-futures'],
     ['Production outages', '16-production'],
