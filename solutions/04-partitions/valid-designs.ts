@@ -5,6 +5,10 @@ export const validDesigns: readonly ValidDesign[] = [
     name: 'assumes-that-a-writer-saw-its-own-entry',
     changes: [['before?.time === entry.time', 'before?.time === entry.time && before.writer !== entry.writer']],
   },
+  {
+    name: 'reports-only-lost-values',
+    changes: [['before?.time === entry.time', 'before?.time === entry.time && before.value !== entry.value']],
+  },
   // Writes are acknowledged at the same simulated time, and after they're saved.
   {
     name: 'commits-in-groups',

@@ -3,7 +3,7 @@ import { isStoreEntry } from '@peerlab/engine/protocols'
 import { formatEntry, isSame, type StoreEvidence } from './evidence.ts'
 import { drawVersions } from './figures.ts'
 
-/** Equal Lamport timestamps prove that two writes were concurrent. */
+/** Equal Lamport timestamps prove that two writes were concurrent. If their values are equal too, a report is optional. */
 export const reportsOverwrites: Property<StoreEvidence> = {
   title: 'a write is reported as overwritten if and only if another write with the same time replaces it',
   check({ claims, trace }) {
@@ -13,7 +13,7 @@ export const reportsOverwrites: Property<StoreEvidence> = {
       const isReported = reports.some(
         ({ cause, detail }) => cause === report.cause && isStoreEntry(detail) && isSame(detail, before),
       )
-      if (isReported) continue
+      if (isReported || before?.value === entry.value) continue
       const others = reports.filter(({ cause }) => cause === report.cause).map(({ detail }) => formatEntry(detail))
       const actual = others.includes(formatEntry(entry)) ? 'the new entry' : 'a different entry'
       const rows = [

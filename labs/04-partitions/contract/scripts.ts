@@ -111,11 +111,18 @@ function compareReports({ rule, expected, actual, ...facts }: Reports): Violatio
 }
 
 function checkOverwrites(replica: Replica, store: Store, changes: Store): Violation | undefined {
+  const actual = replica.overwritten
+  const expected = store.filter((before) => {
+    const winner = changes.find(({ key, time }) => key === before.key && time === before.time)
+    if (winner === undefined) return false
+    const isOptional = winner.value === before.value
+    return !isOptional || actual.some((each) => isSame(each, before))
+  })
   return compareReports({
     rule: 'partitions/report-exactly-overwrites',
     should: "The replica should report an entry as 'overwritten' exactly when one with the same time replaces it",
-    expected: store.filter(({ key, time }) => changes.some((change) => change.key === key && change.time === time)),
-    actual: replica.overwritten,
+    expected,
+    actual,
   })
 }
 
