@@ -455,7 +455,13 @@ export const mistakes: readonly Mistake[] = [
     name: 'accepts-any-request-id',
     changes: [['isRequest(message) &&', "'requestId' in message &&"]],
     task: 'bad-input',
-    says: /requestId: "1"/,
+    says: /`message.requestId` is "1"/,
+  },
+  {
+    name: 'accepts-a-negative-request-id',
+    changes: [['isRequest(message) &&', "'requestId' in message && Number.isInteger(message.requestId) &&"]],
+    task: 'bad-input',
+    says: /`message.requestId` is -1/,
   },
   { name: 'accepts-101-contacts', changes: [['0, 100)', '0, 101)']], task: 'bad-input', says: /101/ },
   {

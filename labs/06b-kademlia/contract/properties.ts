@@ -16,7 +16,7 @@ import {
 import { explainLostContact, explainMissingPing, explainWrongPing } from './buckets.ts'
 import { nodesIn, type KademliaEvidence } from './evidence.ts'
 import { findLastTimeout } from './requests.ts'
-import { findNodeShape, nodesShape, wellFormedLookups, wellFormedPings } from './shapes.ts'
+import { findNodeShape, nodesShape, pingShape, wellFormedLookups, wellFormedPings } from './shapes.ts'
 import { type Reply, checkReply, checkContacts } from './replies.ts'
 
 const rejectMalformedRule = 'kademlia/reject-malformed'
@@ -240,7 +240,7 @@ export const dropsMalformed: KademliaProperty = {
       const type = fieldsOf(report?.detail).type
       if (type === (subject as { readonly type: string }).type && sent === 0) continue
       const did = report === undefined ? "didn't report 'malformed'" : `reported it with ${show(report.detail)}`
-      const shape = { 'find-node': findNodeShape, nodes: nodesShape }[fieldsOf(subject).type as string]
+      const shape = { ping: pingShape, 'find-node': findNodeShape, nodes: nodesShape }[fieldsOf(subject).type as string]
       const mismatch = shape && findMismatch(subject, shape, 'message')
       return brokenRule(rejectMalformedRule, {
         should: `Node ${node} should report this message as 'malformed' and do nothing else`,

@@ -8,13 +8,18 @@ export const idBytes = 8
 const id = bytesOf(idBytes)
 const address = whole(0, 2 ** 48 - 1)
 
-export const findNodeShape = record({ sender: id, target: id })
+const ping = { ...request, sender: id }
+const findNode = { ...ping, target: id }
+
+export const pingShape = record(ping)
+
+export const findNodeShape = record(findNode)
 
 export const nodesShape = record({ sender: id, contacts: listOf(record({ id, address }), 0, 100) })
 
-export const wellFormedPings = wellFormed({ messages: { ping: { ...request, sender: id } } })
+export const wellFormedPings = wellFormed({ messages: { ping } })
 
 export const wellFormedLookups = wellFormed({
-  messages: { 'find-node': { ...request, sender: id, target: id } },
+  messages: { 'find-node': findNode },
   reports: { lookup: { closest: listOf(address, 0, Infinity) } },
 })

@@ -27,7 +27,7 @@ phrases:
   - ts: 'Two more rules apply to every task: … incoming messages.'
     both: In every task, a node may send only to addresses that it has been given or has received.
   - ts: A request is a ping … checks.
-    both: The SDK checks the types of all fields, and you check their lengths.
+    both: The SDK checks the request ID and the types of all fields, and you check their lengths.
 hints:
   distance/answer:
     rust: >-
