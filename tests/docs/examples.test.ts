@@ -1,5 +1,5 @@
 /** Parses every command, plan, and class file in the manual with Peerlab's own parsers. The slow tests here run them. */
-import { writeFileSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Command, CommanderError } from 'commander'
 import { describe, expect, test } from 'vitest'
@@ -8,13 +8,15 @@ import { createProgram } from '../../cli/main.ts'
 import { readCourse } from '../../cli/present/plan/read-course.ts'
 import { readPlan } from '../../cli/present/plan/read-plan.ts'
 import { exitCodes, type CliError } from '../../cli/shared/failure.ts'
+import { projectRoot } from '../../cli/shared/project.ts'
 import { createTempDir } from '../support/temp-dir.ts'
 import messageBoard from '../../labs/message-board/package.json' with { type: 'json' }
 import manifest from '../../package.json' with { type: 'json' }
 import { terminal } from '../cli/support/terminal.ts'
-import { blocksIn, blockUnder, codeSpansIn, commandsIn, pages, peerlabArguments } from './support/manual.ts'
+import { blocksIn, blockUnder, codeSpansIn, commandsIn, labReadmes, pages, peerlabArguments } from './support/manual.ts'
 
 const npmScripts = new Set(Object.keys({ ...manifest.scripts, ...messageBoard.scripts }))
+const courseIds = new Set(['labs', 'slides'].flatMap((dir) => readdirSync(join(projectRoot, dir))))
 
 /** A sentence can name a command or an option without its arguments. */
 const omissions = new Set(
@@ -42,8 +44,9 @@ async function usageError(words: readonly string[], { isMention = false } = {}):
   }
 }
 
-describe.each(pages)('%s', (page) => {
-  const commands = blocksIn(page, 'sh').flatMap(({ text }) => commandsIn(text))
+describe.each([...pages, ...labReadmes])('%s', (page) => {
+  // The labs' commands are in blocks without a language.
+  const commands = [...blocksIn(page, 'sh'), ...blocksIn(page, '')].flatMap(({ text }) => commandsIn(text))
   // A sentence usually shortens "npx peerlab lab watch" to "lab watch".
   const mentions = codeSpansIn(page).flatMap((code) =>
     commandsIn(code.replace(/^(?=(?:lab|class|plan|module|session) [a-z])/, 'peerlab ')),
@@ -55,6 +58,15 @@ describe.each(pages)('%s', (page) => {
       ...mentions.map((words) => usageError(words, { isMention: true })),
     ])
     expect(errors.flat(), 'Correct the command, as its --help describes').toEqual([])
+  })
+
+  test('every numbered lab or deck in a command exists', () => {
+    const args = [...commands, ...mentions].flatMap((words) => peerlabArguments(words) ?? [])
+    const ids = args.flatMap((arg) => /^\d\d[a-z]?-[a-z][\w-]*/.exec(arg) ?? [])
+    expect(
+      ids.filter((id) => !courseIds.has(id)),
+      'Name a directory in labs/ or slides/',
+    ).toEqual([])
   })
 
   test('no command asks npx for Peerlab outside its directory', () => {

@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { pagesBesideCode } from '../../apps/book/manual/links.ts'
 import { manualPage } from '../../tools/verify/readers.ts'
+import { labReadmes } from '../docs/support/manual.ts'
 
 const root = resolve(import.meta.dirname, '..', '..')
 const docs = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'))
@@ -25,11 +26,17 @@ function anchorsOf(file: string): readonly string[] {
   )
 }
 
-test.each(pages)('%s links only to files and headings that exist', (page) => {
+/** On the practice site, an anchor can also open a tab, run the checks, or go to another lab. */
+function isPracticeAnchor(anchor: string): boolean {
+  return anchor === 'check' || anchor.startsWith('tab-') || labReadmes.includes(`labs/${anchor}/README.md`)
+}
+
+test.each([...pages, ...labReadmes])('%s links only to files and headings that exist', (page) => {
   const file = join(root, page)
   const prose = readFileSync(file, 'utf8').replace(/^```[^]*?^```|`[^`\n]+`/gm, '')
   const links = [...prose.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)]
   const broken = links.filter(([, path = '', anchor]) => {
+    if (labReadmes.includes(page) && path === '' && isPracticeAnchor(anchor ?? '')) return false
     const target = path === '' ? file : resolve(dirname(file), path)
     return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor))
   })

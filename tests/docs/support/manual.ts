@@ -1,5 +1,5 @@
-/** Extracts the examples from the README and the handwritten pages of the manual. */
-import { readdirSync, readFileSync } from 'node:fs'
+/** Extracts the examples from the README, the handwritten pages of the manual, and the labs' READMEs. */
+import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../../../cli/shared/project.ts'
 
@@ -25,6 +25,10 @@ export const pages: readonly string[] = [
   'docs/examples/README.md',
   'docs/examples/game.md',
 ]
+
+export const labReadmes: readonly string[] = globSync('labs/[0-9]*/README.md', { cwd: projectRoot }).map((file) =>
+  file.replaceAll('\\', '/'),
+)
 
 const fence = /^(?<indent> *)(?<ticks>`{3,})(?<language>\w*).*\n(?<body>[^]*?)^ *\k<ticks>$/gm
 const headingOrFence = new RegExp(`^#+ (?<title>.+)$|${fence.source}`, 'gm')
