@@ -2,7 +2,7 @@ import { globSync } from 'node:fs'
 import { posix, sep } from 'node:path'
 import { projectRoot } from '../../cli/shared/project.ts'
 import type { Change } from './changes.ts'
-import { push, readersOf, type Reader } from './readers.ts'
+import { only, push, readersOf, type Reader } from './readers.ts'
 
 export interface TestRun {
   readonly file: string
@@ -59,7 +59,12 @@ function styleChecks(files: readonly string[]): Reader[] {
   const checks = ['repository/house-style']
   if (files.some(isCode)) checks.push('repository/dependencies', 'repository/course-lists', 'released/entry-points')
   if (files.some((file) => file.endsWith('.vue'))) checks.push('repository/templates')
-  return push(...checks)
+  if (!files.some((file) => file.endsWith('.md'))) return push(...checks)
+  return [
+    ...push(...checks),
+    ...only('documented command', push('cli/main.other-systems')),
+    ...only('model answers', push('course/labs/why-questions')),
+  ]
 }
 
 /** A test's path mirrors its source's, even if it runs that file in another process instead of importing it. */

@@ -1,4 +1,5 @@
-import { globSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { readersOf } from '../../../tools/verify/readers.ts'
@@ -14,6 +15,12 @@ const everydayFiles = [
   'course/plans/lecture.yaml',
   'docs/class.md',
   'README.md',
+  'labs/03-gossip/README.md',
+  'slides/16-production/on-call.md',
+  'sdk/starters/text.yaml',
+  'docs/examples/class-kubernetes.yaml',
+  '.github/workflows/ci.yml',
+  'cli/setup/init/new-module/labs/new-module/tasks.md',
 ]
 
 test('only the files that no test looks at are reported as uncovered', () => {
@@ -47,4 +54,24 @@ test("a file's own test runs before the others that import it, and only once", (
 test("every test in readers.ts exists, since a renamed one wouldn't run", () => {
   const prefixes = new Set(everydayFiles.flatMap((file) => readersOf(edit(file))).map(({ prefix }) => prefix))
   expect([...prefixes].filter((prefix) => globSync(`tests/${prefix}*`, { cwd: projectRoot }).length === 0)).toEqual([])
+})
+
+test("every title that selects a test is in its file, since a retitled one wouldn't run", () => {
+  const runs = everydayFiles.flatMap((file) => selectChecks([edit(file)], new Map()).runs)
+  const byTitle = runs.filter(({ cases }) => cases?.includes(' '))
+  expect(byTitle).not.toEqual([])
+  expect(byTitle.filter(({ file, cases }) => !readFileSync(join(projectRoot, file), 'utf8').includes(cases))).toEqual(
+    [],
+  )
+})
+
+test.each([
+  ['labs/02-discovery/README.md', 'tests/course/labs/guesses.slow.test.ts'],
+  ['labs/02-discovery/README.md', 'tests/repository/links.test.ts'],
+  ['labs/02-discovery/tasks.md', 'tests/apps/practice/lab-readme.slow.dom.test.ts'],
+  ['slides/03-gossip/slides.md', 'tests/slides/03-gossip/spread.test.ts'],
+  ['docs/experiments.md', 'tests/docs/sweeps.slow.test.ts'],
+  ['network/wire-protocol.md', 'tests/network/node/uplink.test.ts'],
+])('rewording %s runs %s, which reads it', (file, reader) => {
+  expect(selectChecks([edit(file, true)], new Map()).runs.map((run) => run.file)).toContain(reader)
 })
