@@ -9,6 +9,8 @@ import { isInstalled, workspaceRoot } from '../shared/project.ts'
 import { labLanguage, mainFilePath } from './languages/lab-language.ts'
 import type { LabProgress, ProgressFile } from './progress.ts'
 
+const warmUp = '00-hello'
+
 export function isComplete({ tasks }: Manifest, { passed }: LabProgress): boolean {
   return tasks.every(({ id }) => passed.includes(id))
 }
@@ -36,11 +38,14 @@ export function editedAtMs(manifest: Manifest): number {
   return statSync(mainFilePath(manifest, labLanguage(manifest)), { throwIfNoEntry: false })?.mtimeMs ?? 0
 }
 
-/** Like {@link nextLab}, but prefers the most recently edited labs, because students don't always go in order. */
+/** Students don't always go in order, so this prefers the most recently edited labs, and then follows the last complete one. */
 export function labToContinue(manifests: readonly Manifest[], progress: ProgressFile): Manifest | undefined {
-  const edits = manifests.map((manifest) => ({ manifest, time: editedAtMs(manifest) }))
+  const edits = manifests.map((manifest) => ({ manifest, time: editedAtMs(manifest) })).filter(({ time }) => time > 0)
   const newestFirst = edits.sort((a, b) => b.time - a.time).map(({ manifest }) => manifest)
-  return nextLab(newestFirst, progress)
+  const lastComplete = manifests.findLast((manifest) => isComplete(manifest, progress.bestOf(manifest.id)))
+  if (lastComplete === undefined) return nextLab([...newestFirst, ...manifests], progress)
+  const inProgress = newestFirst.filter(({ id }, index) => id !== warmUp || index === 0)
+  return nextLab(inProgress, progress) ?? labAfter(lastComplete, manifests, progress)
 }
 
 /** The line that follows a list of labs. */
@@ -49,14 +54,15 @@ export function describeNextStep(manifests: readonly Manifest[], progress: Progr
   return lab === undefined ? describeEnd(manifests) : `Next: npx peerlab lab watch ${lab.id}`
 }
 
-/** Returns the first incomplete lab after this one, or else an earlier one. */
+/** Returns the first incomplete lab after this one, or else an earlier one other than the warm-up. */
 export function labAfter(
   { id, challengeOf = id }: Manifest,
   manifests: readonly Manifest[],
   progress: ProgressFile,
 ): Manifest | undefined {
   const index = manifests.findIndex((manifest) => manifest.id === challengeOf)
-  return nextLab([...manifests.slice(index + 1), ...manifests.slice(0, index)], progress)
+  const earlier = manifests.slice(0, index).filter((manifest) => manifest.id !== warmUp)
+  return nextLab([...manifests.slice(index + 1), ...earlier], progress)
 }
 
 /** Returns the title without its topic, such as `send your first message`. */

@@ -27,7 +27,7 @@ export function resolveLab(name: string | undefined, progress: ProgressFile): Ma
   if (last !== undefined && !isComplete(last, progress.of(last.id))) {
     // The student may have only looked at that lab, and then edited another.
     const usedAtMs = Date.parse(progress.of(last.id).usedAt ?? '')
-    const hasMovedOn = next !== undefined && editedAtMs(last) === 0 && editedAtMs(next) > usedAtMs
+    const hasMovedOn = next !== undefined && editedAtMs(last) === 0 && labs.some((lab) => editedAtMs(lab) > usedAtMs)
     if (!hasMovedOn) return last
   }
   const lab =
