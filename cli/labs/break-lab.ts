@@ -18,6 +18,7 @@ import { withFuzzer } from '../grading/lab/with-fuzzer.ts'
 import { translateFailure } from './languages/translate.ts'
 import { explanationLines, figureLines, sentenceLines } from './watch/failure-text.ts'
 import { spaced } from './watch/terminal-text.ts'
+import { describeRecovery } from './deleted-files.ts'
 
 type SearchResult = TaskVerdict & { readonly message: string }
 
@@ -50,7 +51,10 @@ export async function breakLab({ out }: Context, lab: string | undefined, seedTe
       out.line(`\nTo keep this run as a test, paste this at the end of labs/${id}/${testFileOf(manifest)}:\n`)
       out.line(writeSearchTest(counts?.failedRun ?? { seed }, details?.explanation.property))
     }
-    out.line(`\nFix the bug, then search again with the same seed: npx peerlab lab fuzz ${id} --seed ${seed}`)
+    const recovery = counts === undefined ? describeRecovery(manifest) : undefined
+    out.line(
+      recovery ?? `\nFix the bug, then search again with the same seed: npx peerlab lab fuzz ${id} --seed ${seed}`,
+    )
     process.exitCode = exitCodes.checksFailed
   }
   const failure = replay === undefined ? undefined : toFuzzFailure(replay, details?.explanation.property)

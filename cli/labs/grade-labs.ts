@@ -8,17 +8,19 @@ import { exitCodes, UsageError } from '../shared/failure.ts'
 import { formatArgument } from '../shared/format.ts'
 import { escapeWorkflowCommands, sanitizeForLog } from '../grading/formats/format.ts'
 import { platformStudents } from '../grading/formats/platform-students.ts'
+import { formats } from '../grading/formats/registry.ts'
 import { createReportFile } from '../grading/formats/report-file.ts'
 import { ProgressFile } from './progress.ts'
 import { requireLab } from './resolve-lab.ts'
 import { foldersOf, labsFolder } from '../grading/lab/lab-folders.ts'
-import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
+import { matchLab, readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { Grader } from '../grading/grader.ts'
 import { readKey } from '../grading/key.ts'
 import { toPublishedReport, type LabReport, type TaskVerdict } from '../grading/report.ts'
 import { atRevision, parseRevision } from '../grading/lab/revisions.ts'
 import { showIsolation, showReport, showTotal, showUnfinished } from './show-report.ts'
 import { findMissingWork, gradeSubmission, withChallenge } from './grade-submission.ts'
+import { describeRecovery } from './deleted-files.ts'
 import { describeNextStep } from './next-step.ts'
 import { reportNotGraded } from './report-not-graded.ts'
 import { showFirstFailure, showScorecard, type LabResult } from './scorecard.ts'
@@ -57,7 +59,8 @@ export async function gradeLabs(
   const file = createReportFile({ ...reportOptions, environment: process.env })
   const assignedSeeds = findAssignedSeeds(context, manifests, student, format)
   const printsResults = !json && (file === undefined || file.path !== undefined)
-  const hasScorecard = named.size === 0 && !json && file === undefined
+  const isForTerminal = !json && file === undefined
+  const hasScorecard = named.size === 0 && isForTerminal
   const isOwnWork = folder === undefined && file === undefined && key === undefined
   const grader = new Grader(key === undefined ? {} : { key: readKey(key) })
   const publicGrader = key === undefined ? grader : new Grader()
@@ -65,14 +68,18 @@ export async function gradeLabs(
 
   const gradeLab = async (manifest: Manifest): Promise<LabResult> => {
     const labFolder = folder ?? foldersOf(manifest.id).work
-    const missing = hasScorecard ? await findMissingWork(manifest, labFolder) : undefined
-    if (missing === 'untouched' && revision === undefined && starterEarnsNothing(manifest)) return { manifest, missing }
+    const missing = isForTerminal ? await findMissingWork(manifest, labFolder) : undefined
+    if (hasScorecard && missing === 'untouched' && revision === undefined && starterEarnsNothing(manifest))
+      return { manifest, missing }
     const report = await withProgress(context.err, manifest, async (onVerdict) => {
       const own = await gradeSubmission(graders, manifest, { folder: labFolder, questions, assignedSeeds, onVerdict })
       // The platforms' report formats have no field for a medal.
       return file === undefined ? await withChallenge(own, graders, labFolder, manifest) : own
     })
-    return { manifest, missing, report }
+    const hasRun = report.tasks.some(({ status }) => status !== 'missing' && status !== 'crashed')
+    // A scorecard also lists the installed labs that were never copied to this workspace.
+    const needsRecovery = isForTerminal && isOwnWork && !hasRun && (!hasScorecard || existsSync(labFolder))
+    return { manifest, missing, report, recovery: needsRecovery ? describeRecovery(manifest) : undefined }
   }
 
   const results: LabResult[] = []
@@ -84,11 +91,12 @@ export async function gradeLabs(
         error: error as Error,
       }))
       results.push(result)
-      const { report } = result
+      const { report, missing, recovery } = result
       if (report === undefined) continue
       if (isOwnWork) new ProgressFile().record(report)
       if (hasScorecard) showFirstFailure(context, result)
-      else if (printsResults) showReport(context, file === undefined ? report : sanitizeForLog(report))
+      else if (isForTerminal) showReport(context, report, { isBrief: missing !== undefined || recovery !== undefined })
+      else if (printsResults) showReport(context, sanitizeForLog(report))
       else if (!json && report.languageNote !== undefined) context.err.line(escapeWorkflowCommands(report.languageNote))
     }
   } finally {
@@ -103,7 +111,9 @@ export async function gradeLabs(
   if (results.some(({ error }) => error !== undefined)) return reportNotGraded(context, results, file)
   file?.write(reports, context)
   if (json) context.out.line(JSON.stringify(reports.map(toPublishedReport), null, 2))
-  if (hasScorecard && isOwnWork) context.out.line(describeNextStep(readManifests(), new ProgressFile()))
+  const recoveries = results.flatMap(({ recovery }) => recovery ?? [])
+  if (recoveries.length > 0) context.out.line(recoveries.join('\n'))
+  else if (hasScorecard && isOwnWork) context.out.line(describeNextStep(readManifests(), new ProgressFile()))
   else if (printsResults && isOwnWork) showUnfinished(context, reports)
   if (printsResults && manifests.length > 1) showTotal(context, manifests, reports)
   process.exitCode = allPass(results) || file?.failsWithTasks === false ? exitCodes.done : exitCodes.checksFailed
@@ -169,6 +179,14 @@ function labToGrade(text: string): Manifest {
     throw new UsageError(
       `${text} is a ${isFile ? 'file' : 'directory'} outside ${labsFolder}.`,
       `To grade ${isFile ? 'it' : 'the files in it'}, use --submission ${formatArgument(isFile ? dirname(text) : text)}`,
+    )
+  }
+  // npm reads --format as short for one of its own options, and leaves no trace of it but the value.
+  if (formats.some(({ id }) => id === text) && matchLab(readManifests(), text) === undefined) {
+    const script = process.env['npm_command'] === 'test' ? 'test' : 'grade'
+    throw new UsageError(
+      `"${text}" is a report format, not a lab.`,
+      `Use --format ${text}. npm keeps that option unless it follows "--", as in: npm run ${script} -- --format ${text}`,
     )
   }
   return requireLab(text)

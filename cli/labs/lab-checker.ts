@@ -20,6 +20,7 @@ import { fileToEdit, passesCore } from './next-step.ts'
 import { ProgressFile } from './progress.ts'
 import { reportProgress } from './room.ts'
 import { withFuzzer } from '../grading/lab/with-fuzzer.ts'
+import { describeRecovery } from './deleted-files.ts'
 
 /** What's known so far about the latest check. */
 interface CheckState {
@@ -200,7 +201,7 @@ export class LabChecker {
     if (passedTasks(report).length === manifest.tasks.length) this.reference ??= await this.#grader.reference(manifest)
     if (isWatching && passesCore(manifest, passedTasks(report)))
       this.hasFuzzer ??= await this.#grader.hasFuzzer(manifest)
-    update({ isChecking: false, ...(hasLoaded() ? { report } : { loadError: report.tasks[0]?.message }) })
+    update({ isChecking: false, ...(hasLoaded() ? { report } : { loadError: describeLoadError(manifest, report) }) })
 
     // We don't show type errors if the file failed to load, so there's no need to wait for them.
     const timer = setTimeout(() => typeCheck.abort(), hasLoaded() ? typeCheckTimeoutMs : 0)
@@ -211,6 +212,10 @@ export class LabChecker {
     if (!isLive) onChange()
     if (isWatching) await this.#grader.warmUp()
   }
+}
+
+function describeLoadError(manifest: Manifest, { tasks }: LabReport): string {
+  return [tasks[0]?.message, describeRecovery(manifest)].filter(Boolean).join('\n')
 }
 
 function withError(result: CheckResult, { tasks }: LabReport): CheckResult {

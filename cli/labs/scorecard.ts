@@ -11,6 +11,8 @@ export interface LabResult {
   readonly missing?: MissingWork | undefined
   /** Undefined if the lab couldn't be graded, or didn't have to be. */
   readonly report?: LabReport
+  /** How to get back the deleted files, if the student's code doesn't load. */
+  readonly recovery?: string | undefined
   readonly error?: Error
 }
 

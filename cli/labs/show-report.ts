@@ -7,16 +7,18 @@ import type { LabReport } from '../grading/report.ts'
 import { medalIn } from '../grading/challenge.ts'
 import { describeMedal, isChallengeId } from '../../course/labs/challenges.ts'
 
-/** Prints a lab's score, followed by each task's score and failure message. */
-export function showReport({ out, plain }: Context, report: LabReport): void {
+/** Prints a lab's score, followed by each task's score and failure message. `isBrief` explains only the first failure. */
+export function showReport({ out, plain }: Context, report: LabReport, { isBrief = false } = {}): void {
   const { lab, score, max, tasks, challenge, questions = [], language, languageNote } = report
   const isChallenge = isChallengeId(lab)
   const result = isChallenge ? describeMedal(medalIn(report)) : `${score} of ${max} points`
   out.line(`${out.bold(lab)}  ${result}${language === undefined ? '' : ` (${languageNames[language]})`}`)
   if (languageNote !== undefined) out.line(languageNote)
+  const firstFailure = tasks.find(({ status }) => status !== 'passed')
   for (const task of tasks) {
     const points = isChallenge ? '' : `  ${out.dim(`${task.score} of ${task.max}`)}`
     out.line(`${statusSymbol(task, out, plain)} ${task.title}${points}`)
+    if (isBrief && task !== firstFailure) continue
     // Other kinds of failure already include the debug command in their message.
     const debug = task.status === 'timed-out' ? `\ndebug     npx peerlab lab debug ${lab}/${task.id}` : ''
     if (task.message !== undefined) out.line(`${indented(task.message + debug)}\n`)

@@ -30,7 +30,7 @@ export function committedTestFile(root: string, manifest: Manifest): string | un
   return readGitBlob(root, `HEAD:labs/${manifest.id}/${testFileOf(manifest)}`)
 }
 
-function readGitBlob(root: string, name: string): string | undefined {
+export function readGitBlob(root: string, name: string): string | undefined {
   try {
     return execFileSync('git', ['cat-file', 'blob', name], {
       cwd: root,

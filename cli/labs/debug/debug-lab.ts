@@ -20,6 +20,7 @@ import { buildDebugScript, type DebugScript } from './debug-script.ts'
 import type { DebugRequest } from './debugged-process.ts'
 import { inspectModule } from './inspect-module.ts'
 import { messageWithout } from '../../grading/failure-details.ts'
+import { describeRecovery } from '../deleted-files.ts'
 
 /** Implements `peerlab lab debug`. `target` is a lab, or a lab and a task as in `03-gossip/once`. */
 export async function debugLab({ out }: Context, target: string | undefined, portText: string): Promise<void> {
@@ -82,12 +83,14 @@ async function findPort(port: number): Promise<number> {
   return address.port
 }
 
-async function bundle({ id, files }: Manifest): Promise<DebugScript> {
+async function bundle(manifest: Manifest): Promise<DebugScript> {
+  const { id, files } = manifest
   try {
     return await buildDebugScript(foldersOf(id).work, files[0]!)
   } catch (error) {
     if (!(error instanceof LabProblem)) throw error
-    throw new ExecutionError(`Couldn't load your code for lab ${id}: ${error.message}`, 'Fix this first.', error)
+    const fix = describeRecovery(manifest) ?? 'Fix this first.'
+    throw new ExecutionError(`Couldn't load your code for lab ${id}: ${error.message}`, fix, error)
   }
 }
 

@@ -15,12 +15,10 @@ import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 export function backUp(lab: string, files: readonly string[]): string {
   const dir = foldersOf(lab).work
   const existing = files.filter((name) => existsSync(join(dir, name)))
-  const backupDir = (number: number): string => join(workspaceRoot, '.peerlab', 'backups', `${lab}-${number}`)
-  let count = 0
-  while (existsSync(backupDir(count + 1))) count++
-  const isBackedUp = (name: string): boolean => haveSameBytes(join(dir, name), join(backupDir(count), name))
-  if (existing.length > 0 && existing.every(isBackedUp)) return backupDir(count)
-  const backup = backupDir(count + 1)
+  const count = listBackups(lab).length
+  const isBackedUp = (name: string): boolean => haveSameBytes(join(dir, name), join(backupDir(lab, count), name))
+  if (existing.length > 0 && existing.every(isBackedUp)) return backupDir(lab, count)
+  const backup = backupDir(lab, count + 1)
   try {
     // A copied link would point to the file that we overwrite.
     for (const name of existing) cpSync(join(dir, name), join(backup, name), { dereference: true })
@@ -29,6 +27,17 @@ export function backUp(lab: string, files: readonly string[]): string {
     throw error
   }
   return backup
+}
+
+/** Returns a lab's backup directories, oldest first. */
+export function listBackups(lab: string): string[] {
+  const dirs: string[] = []
+  while (existsSync(backupDir(lab, dirs.length + 1))) dirs.push(backupDir(lab, dirs.length + 1))
+  return dirs
+}
+
+function backupDir(lab: string, number: number): string {
+  return join(workspaceRoot, '.peerlab', 'backups', `${lab}-${number}`)
 }
 
 function haveSameBytes(original: string, copy: string): boolean {

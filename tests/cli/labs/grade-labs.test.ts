@@ -77,3 +77,14 @@ test.each(['gradescope', 'prairielearn', 'exercism'] as const)(
     expect(text).toMatch(/wasn't graded.*Students: ask your instructor to enable Go.*Instructors: .*--lang go/)
   },
 )
+
+test('explains one failure of an untouched or deleted lab, and names the backup of deleted work', async () => {
+  const session = new Transcript()
+  fakeGrader((_, { tasks }) => ({ verdicts: tasks.map(({ id }) => ({ task: id, status: 'missing', message: id })) }))
+  await session.run('grade ping')
+  const starter = readFileSync(join(workspace, 'labs/ping/ping.ts'), 'utf8')
+  writeFiles(workspace, { '.peerlab/backups/ping-1/ping.ts': 'mine', '.peerlab/backups/ping-2/ping.ts': starter })
+  session.edit('The file is deleted, and its second backup is only the starter.', 'labs/ping/ping.ts')
+  await session.run('grade ping')
+  await expect(session.text).toMatchFileSnapshot('snapshots/grade-no-work.txt')
+})
