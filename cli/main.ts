@@ -31,7 +31,8 @@ import { terminalHelp } from './shared/help/terminal-help.ts'
 import { linkEngine } from './setup/link-engine.ts'
 import { linkUiTypes } from './setup/link-ui.ts'
 import manifest from './package.json' with { type: 'json' }
-import { fromCommander, printFailure } from './shared/print-failure.ts'
+import { rejectOptionsKeptByNpm } from './shared/npm-options.ts'
+import { fromCommander, printFailure, UnknownCommandError } from './shared/print-failure.ts'
 import { isInstalled, projectRoot, workspaceRoot } from './shared/project.ts'
 
 /** The commands in the order that help lists them. */
@@ -64,6 +65,13 @@ export async function main(argv: readonly string[]): Promise<number> {
 /** Like `main`, but writes to the context's streams, so that tests can run it in their own process. */
 export async function runCommandLine(argv: readonly string[], context: Context): Promise<number> {
   const program = createProgram(context)
+  program.hook('preSubcommand', (_, command) => {
+    const { options } = command.commands.find((child) => child.name() === argv[1]) ?? command
+    rejectOptionsKeptByNpm(
+      ['peerlab', ...argv],
+      [...options, ...program.options].map(({ flags }) => flags),
+    )
+  })
   try {
     if (argv.every((argument) => argument === '--plain')) {
       const { showStatus } = await import('./labs/show-status.ts')
@@ -71,7 +79,9 @@ export async function runCommandLine(argv: readonly string[], context: Context):
     } else await program.parseAsync(argv.map(expandHome), { from: 'user' })
     return Number(process.exitCode ?? exitCodes.done)
   } catch (error) {
-    return await printFailure(error, context)
+    if (!(error instanceof UnknownCommandError)) return await printFailure(error, context)
+    const { explainUnknownCommand } = await import('./commands/unknown.ts')
+    return await printFailure(explainUnknownCommand(error, program), context)
   }
 }
 

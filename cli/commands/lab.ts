@@ -50,6 +50,7 @@ export function labCommand(context: Context): Command {
     })
   lab
     .command('watch')
+    .suggestFor('start')
     .summary('Check your code every time you save')
     .description(`Show one task at a time, and test your code every time you save. The last line lists the keys, such
       as h for a hint, n for the next lab, and q to quit.`)
@@ -76,6 +77,7 @@ export function labCommand(context: Context): Command {
     })
   lab
     .command('check')
+    .suggestFor('test')
     .summary('Check your code once')
     .description(`Test your code against a lab's tasks and explain the first failure. To rerun the tests every time you
       save, use "npx peerlab lab watch" instead.`)
@@ -129,6 +131,7 @@ export function labCommand(context: Context): Command {
     })
   lab
     .command('list')
+    .suggestFor('labs', 'progress', 'status')
     .summary('List the labs and your progress')
     .description('List the labs and show your progress in each one.')
     .action(async () => {

@@ -7,33 +7,40 @@
  *     npm run build -- --no-answers                             leave the answers out of the labs' hints
  */
 import { execFileSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { noAnswersFile } from '../../labs/withhold-answers.ts'
 import { publishSite } from '../build/publish-site.ts'
 import { createContext } from '../../shared/context.ts'
+import { rejectOptionsKeptByNpm } from '../../shared/npm-options.ts'
 import { printFailure } from '../../shared/print-failure.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { addCoursePages } from './course-pages.ts'
 
 const context = createContext([])
 const typedoc = join(projectRoot, 'node_modules/typedoc/bin/typedoc')
+const siteDir = join(projectRoot, 'slides', 'dist')
+const options = {
+  answers: { type: 'boolean' },
+  'site-url': { type: 'string' },
+  address: { type: 'string' }, // The earlier spelling of --site-url.
+  repository: { type: 'string' },
+  'with-notes': { type: 'boolean', default: false },
+} as const
 
 async function buildSite(): Promise<void> {
-  const { values } = parseArgs({
-    allowNegative: true,
-    options: {
-      answers: { type: 'boolean' },
-      'site-url': { type: 'string' },
-      address: { type: 'string' }, // The earlier spelling of --site-url.
-      repository: { type: 'string' },
-      'with-notes': { type: 'boolean', default: false },
-    },
-  })
+  const flags = Object.entries(options).map(([name, { type }]) => (type === 'string' ? `--${name} <url>` : `--${name}`))
+  rejectOptionsKeptByNpm(
+    ['node', 'cli/present/site/build-site.ts', ...process.argv.slice(2)],
+    [...flags, '--no-answers'],
+  )
+  const { values } = parseArgs({ allowNegative: true, options })
   const { 'with-notes': withNotes, 'site-url': address = values.address, repository } = values
   await publishSite(context, {
     address,
     repository,
-    siteDir: join(projectRoot, 'slides', 'dist'),
+    siteDir,
     withNotes,
     answers: values.answers,
     extraSteps: [
@@ -48,6 +55,8 @@ async function buildSite(): Promise<void> {
       { title: 'Finishing the site', run: addCoursePages },
     ],
   })
+  if (!existsSync(join(siteDir, noAnswersFile)))
+    context.out.line('The hints include the answers. To leave them out, run: npm run build -- --no-answers')
 }
 
 function run(program: string, ...args: readonly string[]): void {

@@ -30,9 +30,16 @@ export const deprecatedGroup = 'Deprecated'
 
 export class Command extends BaseCommand {
   helpDetails: HelpDetails = {}
+  suggestedFor: readonly string[] = []
 
   details(details: HelpDetails): this {
     this.helpDetails = details
+    return this
+  }
+
+  /** Names this command in the error for any of these unknown commands. They don't become aliases. */
+  suggestFor(...words: string[]): this {
+    this.suggestedFor = words
     return this
   }
 
