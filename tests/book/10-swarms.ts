@@ -27,7 +27,7 @@ describeChapter('10-swarms', [
   () => `they take ${download(true, 'ridersTime')}, and the contributors take ${download(true, 'giversTime')}`,
   () => `tree loses ${loss('tree')} of the video, and the stripes lose ${loss('stripes')}`,
   () => `${percent(measureOf(stream('stripes'), 'torn'))} of the viewers miss something`,
-  () => `The mesh loses ${measureOf(stream('mesh'), 'loss') || 'nothing'}`,
+  () => `the mesh loses ${measureOf(stream('mesh'), 'loss') || 'nothing'}`,
   () => `takes ${delay('mesh')} to arrive instead of ${delay('stripes')}`,
   () => `one second of buffer, the mesh loses ${loss('mesh', { buffer: 1000 })}`,
   () => `${percent(1 - Math.exp(-1))} with one helper and ${percent(1 - Math.exp(-3))} with three`,

@@ -36,7 +36,7 @@ describeChapter('14-storage', [
   () => `transfers ${moved(39)} times the file's size, and lazy repair only ${moved(25)} times`,
   () => `With a threshold of 20, though, this run ${isLost(20) ? 'loses' : 'keeps'} the file`,
   () => `happens about ${percent(quorumError(0.2, 2))} of the time`,
-  () => `lowers that only to ${percent(quorumError(0.2, 3))}`,
+  () => `lowers that to ${percent(quorumError(0.2, 3))}`,
   () => `classifies ${share(honest(), 'accuracy')} of the points`,
   () => `trains alone reaches ${share(honest(), 'alone')}`,
   () => `reaching 95% takes ${roundsTo95(1)}, ${roundsTo95(5)}, and ${roundsTo95(20)} rounds`,
