@@ -28,6 +28,9 @@ const sumOf = (key: 'fetched' | 'made'): number => repairs.value.reduce((sum, re
 const spare = computed(() => Math.max(1, total.value - needed.value))
 /** The y-axis extends below `needed`, which leaves room for the totals. */
 const floor = computed(() => needed.value - spare.value / 4)
+/** From this time on, the line runs through that room, so the labels move out of its way. */
+const lostAtMs = computed(() => past.value.find(([, count]) => count < needed.value)?.[0] ?? Infinity)
+const markSide = computed(() => (lostAtMs.value < player.end.value / 2 ? 'right' : 'left'))
 const points = computed(() =>
   [...past.value, [player.readout.value, left.value] as const].map(
     ([time, count]) => [time / monthMs, Math.max(count, floor.value)] as const,
@@ -44,11 +47,17 @@ const points = computed(() =>
         :x="{ label: 'months', domain: [0, Math.max(player.end.value, 1) / monthMs] }"
         :y="{ label: 'pieces left', domain: [floor, needed + spare], ticks: [needed, needed + spare] }"
         :series="[{ points, shape: 'step', label: String(left) }]"
-        :marks="[{ y: needed, label: `lost below ${needed}`, tone: 'bad', side: 'left' }]"
+        :marks="[{ y: needed, label: `lost below ${needed}`, tone: 'bad', side: markSide }]"
         :label-length="2"
         height="100%"
       >
-        <text :x="plot.left" :y="y(needed)" dy="1.2em">
+        <text
+          v-bind="
+            Number.isFinite(lostAtMs)
+              ? { x: plot.right, y: plot.top, dy: '-1.2em', 'text-anchor': 'end' }
+              : { x: plot.left, y: y(needed), dy: '1.2em' }
+          "
+        >
           <tspan v-if="plot.right > 420" dx="0.6em">{{ formatCount(repairs.length, 'repair') }}:</tspan>
           <tspan fill="var(--tone-special)" dx="0.5em">{{ sumOf('fetched').toLocaleString('en') }} fetched</tspan>
           <tspan fill="var(--tone-second)" dx="0.5em">{{ sumOf('made').toLocaleString('en') }} rebuilt</tspan>
