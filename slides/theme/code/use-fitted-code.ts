@@ -14,7 +14,7 @@ export function useFittedCode(box: Readonly<Ref<HTMLElement | undefined>>): void
   function fit(): void {
     const element = box.value
     // A preloaded slide has no size until it's shown.
-    if (element === undefined || element.offsetWidth === 0) return
+    if (!element || element.offsetWidth === 0) return
     const excerpts = [...element.querySelectorAll<HTMLElement>('.slidev-code')]
     for (const excerpt of excerpts) {
       const indents = shownLines(excerpt).map(({ textContent }) => textContent.search(/\S/))

@@ -136,7 +136,7 @@ const label = computed(() => {
 /** Measures in unscaled slide pixels, and raises the canvas resolution when the slide is scaled up. */
 function measure(): void {
   const element = box.value
-  if (element === undefined || element.offsetWidth === 0) return
+  if (!element || element.offsetWidth === 0) return
   const { offsetWidth: width, offsetHeight: height } = element
   const scale = Math.min(3, Math.max(1, (element.getBoundingClientRect().width / width) * devicePixelRatio))
   const before = size.value
