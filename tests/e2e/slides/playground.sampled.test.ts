@@ -215,3 +215,17 @@ releaseTest(
 test('no page logged an error or made an external request', () => {
   expect(visitor.errors).toEqual([])
 })
+
+releaseTest('a phone offers a slide’s demo controls only in landscape, where they fit a finger', async () => {
+  const page = await visitor.open(`#/${await slideWith('course.md', fanoutDemo)}`, 'light', true)
+  const demo = await DemoPage.on(page)
+  await demo.showControls()
+  const controls = demo.box.locator('button:visible, input:visible')
+  await page.setViewportSize({ width: 844, height: 390 })
+  await eventually(async () => {
+    const boxes = await Promise.all((await controls.all()).map((control) => control.boundingBox()))
+    return Math.round(Math.min(...boxes.flatMap((box) => [box!.width, box!.height])))
+  }).toBe(25)
+  await page.setViewportSize({ width: 390, height: 844 })
+  await eventually(() => controls.count()).toBe(0)
+})

@@ -28,15 +28,15 @@ export class Visitor {
   }
 
   /** Opens a path on the site in a new context with clipboard access, and closes it when the test ends. */
-  async open(address: string, colorScheme: Scheme = 'light'): Promise<Page> {
-    const page = await this.openShared(address, colorScheme)
+  async open(address: string, colorScheme: Scheme = 'light', hasTouch = false): Promise<Page> {
+    const page = await this.openShared(address, colorScheme, hasTouch)
     onTestFinished(() => page.context().close())
     return page
   }
 
   /** Like {@link open}, but the page stays open until {@link close}, so that several tests can share it. */
-  async openShared(address: string, colorScheme: Scheme = 'light'): Promise<Page> {
-    const context = await this.#browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme })
+  async openShared(address: string, colorScheme: Scheme = 'light', hasTouch = false): Promise<Page> {
+    const context = await this.#browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme, hasTouch })
     await context.grantPermissions(permissions)
     const page = await context.newPage()
     page.on('console', (message) => {

@@ -146,13 +146,13 @@ onScopeDispose(() => clearTimeout(idleTimer))
   border-radius: 0;
   background: none;
 }
-/* The view switcher gets a row of its own, so that it covers no label. */
+/* The view switcher gets a row of its own, so that it covers no label. A phone sets `--target-size`. */
 .beat-stage:not(.hides-controls) .drawing:has(> .views) {
-  padding-top: 42px;
+  padding-top: calc(var(--target-size, 30px) + 12px);
 }
 /* A what-if panel has room for it next to its short label. */
 .is-what-if .beat-stage .beat-results .drawing:has(> .views) {
-  padding-top: 0;
+  padding-top: calc(var(--target-size, 30px) - 30px);
 }
 .is-what-if .beat-results :deep(.views) {
   top: -32px;
