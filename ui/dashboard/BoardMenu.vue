@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core'
 import { useTemplateRef } from 'vue'
+import { useEscape } from '../page/use-escape.ts'
 import { strings } from './strings.ts'
 
 const menu = useTemplateRef('menu')
@@ -10,13 +11,14 @@ function close(): void {
   menu.value!.querySelector('summary')!.focus()
 }
 
+useEscape(menu, close, () => menu.value!.open)
 useEventListener('pointerdown', ({ target }) => {
   if (menu.value?.open && !menu.value.contains(target as Node)) menu.value.open = false
 })
 </script>
 
 <template>
-  <details ref="menu" class="board-menu" @keydown.esc="close">
+  <details ref="menu" class="board-menu">
     <summary>{{ strings.more }}</summary>
     <div class="board-card board-form" @click.capture="($event.target as Element).closest('button') && close()">
       <slot />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, ref, useId } from 'vue'
+import { computed, ref, useId, useTemplateRef } from 'vue'
 import { copyText } from '../page/copy-text.ts'
+import { useEscape } from '../page/use-escape.ts'
 import { embedCode, buildRunLink } from '../player/run-link.ts'
 import { speeds } from '../player/player-state.ts'
 import { embedAddress, playgroundAddress } from '../player/run-place.ts'
@@ -39,6 +40,7 @@ const time = computed(() =>
 const offersReplay = computed(() => isCompact && player.end.value > 0 && player.playhead.value >= player.end.value)
 const menuId = useId()
 const isMenuOpen = ref(false)
+useEscape(useTemplateRef('bar'), () => (isMenuOpen.value = false), isMenuOpen)
 
 /** A range input rounds its value, which could leave the playhead just short of the run's last event. */
 function scrub(timeMs: number): void {
@@ -62,7 +64,6 @@ async function copy(kind: 'link' | 'code'): Promise<void> {
 }
 
 function onKey(event: KeyboardEvent): void {
-  if (event.key === 'Escape') isMenuOpen.value = false
   const isScrubber = event.target instanceof HTMLInputElement
   if (event.key === ' ' && isScrubber) {
     event.preventDefault()
@@ -74,7 +75,7 @@ function onKey(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div class="demo-bar" :class="{ 'is-compact': isCompact }" @keydown="onKey">
+  <div ref="bar" class="demo-bar" :class="{ 'is-compact': isCompact }" @keydown="onKey">
     <button
       type="button"
       class="play"

@@ -25,7 +25,7 @@ const share = computed(() => {
 const displayValue = computed(() => formatWithUnit(parameter, Number(value)))
 
 /**
- * Keeps the arrow keys from changing slides. Enter returns focus to the deck. Escape bubbles up to close the drawer,
+ * Keeps the arrow keys from changing slides. Enter returns focus to the deck. Escape bubbles up to the page,
  * and so do the page keys that clickers send.
  */
 function onKeydown(event: KeyboardEvent): void {

@@ -3,6 +3,7 @@ import type { SentPacket } from '@peerlab/engine/measures'
 import { computed, nextTick, onMounted, ref } from 'vue'
 import { toneName } from '../../recording/tones.ts'
 import { useReturnFocus } from '../page/return-focus.ts'
+import { useEscape } from '../page/use-escape.ts'
 import { clock, strings } from '../player/strings.ts'
 import type { Player } from '../player/use-player.ts'
 import { room } from '../room/room-state.ts'
@@ -26,6 +27,7 @@ const tabs = Object.keys(strings.tabs) as Tab[]
 const tab = ref<Tab>('controls')
 const panel = ref<HTMLElement>()
 useReturnFocus(panel)
+useEscape(panel, () => emit('close'))
 
 /** The log shows only the most recent events. */
 const maxLogRows = 200
@@ -51,7 +53,7 @@ onMounted(() => void nextTick(() => panel.value?.querySelector<HTMLElement>('[ro
 </script>
 
 <template>
-  <aside ref="panel" class="demo-drawer" @keydown.stop @keydown.esc="emit('close')">
+  <aside ref="panel" class="demo-drawer" @keydown.stop>
     <header>
       <div class="tabs" role="tablist">
         <button

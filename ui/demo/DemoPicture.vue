@@ -2,8 +2,9 @@
   Renders a run in the network view or a scenario-specific view. If there are several, buttons switch between them.
 -->
 <script setup lang="ts">
-import { computed, inject, ref, watch } from 'vue'
+import { computed, inject, ref, useTemplateRef, watch } from 'vue'
 import { strings } from '../player/strings.ts'
+import { useEscape } from '../page/use-escape.ts'
 import { useLongPress } from '../page/use-long-press.ts'
 import type { Player } from '../player/use-player.ts'
 import { network } from '../views/view.ts'
@@ -32,6 +33,7 @@ watch(
 const longPress = useLongPress()
 /** On a screen that's too narrow for the view, the user can rotate it to fill the screen. */
 const isEnlarged = ref(false)
+useEscape(useTemplateRef('picture'), () => (isEnlarged.value = false), isEnlarged)
 const currentView = computed(
   () => views.value?.find(({ id }) => id === selectedId.value) ?? views.value?.[0] ?? network,
 )
@@ -39,12 +41,12 @@ const currentView = computed(
 
 <template>
   <div
+    ref="picture"
     class="demo-picture"
     :class="{ 'needs-width': currentView.leastWidth, 'is-enlarged': isEnlarged }"
     :data-view="currentView.id"
     :style="{ '--least-width': `${currentView.leastWidth ?? 0}px` }"
     v-bind="longPress"
-    @keydown.esc="isEnlarged = false"
   >
     <component
       :is="currentView.component"

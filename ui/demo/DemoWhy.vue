@@ -2,6 +2,7 @@
 import type { SentPacket } from '@peerlab/engine/measures'
 import { onMounted, ref } from 'vue'
 import { useReturnFocus } from '../page/return-focus.ts'
+import { useEscape } from '../page/use-escape.ts'
 import { clock, strings } from '../player/strings.ts'
 import type { Player } from '../player/use-player.ts'
 import { useExplanation } from './use-explanation.ts'
@@ -21,21 +22,14 @@ const { nodeState, explanation, problem } = useExplanation(player, () => about)
 
 const box = ref<HTMLElement>()
 useReturnFocus(box)
+useEscape(box, () => emit('close'))
 onMounted(() => {
   if (byKeyboard) box.value?.focus()
 })
 </script>
 
 <template>
-  <aside
-    ref="box"
-    class="demo-why"
-    tabindex="-1"
-    role="dialog"
-    :aria-label="title"
-    @keydown.stop
-    @keydown.esc="emit('close')"
-  >
+  <aside ref="box" class="demo-why" tabindex="-1" role="dialog" :aria-label="title" @keydown.stop>
     <header>
       <b>{{ title }}</b>
       <button type="button" @click="emit('close')">{{ strings.close }}</button>

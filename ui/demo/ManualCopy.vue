@@ -1,11 +1,13 @@
 <!-- Shows text that the browser wouldn't let us copy, already selected, above the nearest positioned ancestor. -->
 <script setup lang="ts">
 import { onMounted, useTemplateRef } from 'vue'
+import { useEscape } from '../page/use-escape.ts'
 import { strings } from '../player/strings.ts'
 
 defineProps<{ text: string }>()
 const emit = defineEmits<{ close: [] }>()
 const field = useTemplateRef('field')
+useEscape(field, () => emit('close'))
 
 onMounted(() => {
   field.value!.focus()
@@ -14,7 +16,7 @@ onMounted(() => {
 </script>
 
 <template>
-  <div class="manual-copy" @keydown.stop @keydown.esc="emit('close')">
+  <div class="manual-copy" @keydown.stop>
     <label>
       {{ strings.copyManually }}
       <input ref="field" readonly :value="text" />

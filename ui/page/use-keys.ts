@@ -6,6 +6,10 @@ import { useHost } from './host.ts'
 /** Matches Slidev's visible overlays, such as the slide grid and dialogs. */
 export const overlaySelector = '.z-modal:not([style*="display: none"])'
 
+export function isOverlayOpen(): boolean {
+  return document.querySelector(`${overlaySelector}, dialog[open]`) !== null
+}
+
 /**
  * Listens for keyboard shortcuts, ignoring auto-repeat.
  *
@@ -14,8 +18,7 @@ export const overlaySelector = '.z-modal:not([style*="display: none"])'
  */
 export function useKeys(shortcuts: Shortcuts, isShown?: Readonly<Ref<boolean>>): void {
   if (!useHost().hasShortcuts) return
-  const isEnabled = (): boolean =>
-    isShown === undefined || (isShown.value && document.querySelector(`${overlaySelector}, dialog[open]`) === null)
+  const isEnabled = (): boolean => isShown === undefined || (isShown.value && !isOverlayOpen())
   useEventListener('keydown', (event) => {
     if (!event.repeat && isEnabled()) shortcutFor(event, shortcuts)?.()
   })

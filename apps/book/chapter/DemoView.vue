@@ -3,6 +3,7 @@
 import { computed, ref, shallowRef } from 'vue'
 import DemoWhy from '../../../ui/demo/DemoWhy.vue'
 import { strings } from '../../../ui/player/strings.ts'
+import { useEscape } from '../../../ui/page/use-escape.ts'
 import { useLongPress } from '../../../ui/page/use-long-press.ts'
 import type { Player } from '../../../ui/player/use-player.ts'
 import { useSize } from '../../../ui/page/use-size.ts'
@@ -25,13 +26,14 @@ const frame = ref<HTMLElement>()
 const size = useSize(frame)
 const scale = computed(() => Math.min(1, size.value.width / leastWidth) || 1)
 const isEnlarged = ref(false)
+useEscape(frame, () => (isEnlarged.value = false), isEnlarged)
 const longPress = useLongPress()
 const why = shallowRef<{ readonly node: number; readonly byKeyboard: boolean }>()
 </script>
 
 <template>
   <div v-if="$slots['default']"><slot /></div>
-  <div v-else class="view-box" :class="{ 'is-enlarged': isEnlarged }" @keydown.esc="isEnlarged = false">
+  <div v-else class="view-box" :class="{ 'is-enlarged': isEnlarged }">
     <div ref="frame" class="view-frame" :class="{ 'keeps-shape': view.leastWidth }" :style="{ '--scale': scale }">
       <div class="scaled" v-bind="longPress">
         <component

@@ -80,6 +80,18 @@ test('the event log follows the playhead, and Escape closes the drawer and resto
   expect(document.activeElement).toBe(more)
 })
 
+test.each(['body', '.scrubber'])('Escape on %s closes one panel at a time, newest first', async (target) => {
+  const { page } = await open()
+  await click(page, 'first node')
+  await click(page, strings.more)
+  for (const remaining of [['demo-why'], []]) {
+    document.querySelector<HTMLElement>(target)!.focus()
+    pressKey('Escape')
+    await settle()
+    expect(page.findAll('aside').flatMap((panel) => panel.classes())).toEqual(remaining)
+  }
+})
+
 test('inspecting a node again replaces the old explanation with one for the current time', async () => {
   const { page, lastRequest, respond } = await open()
   await click(page, 'first node')

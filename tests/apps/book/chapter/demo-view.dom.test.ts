@@ -25,6 +25,7 @@ test.each([
   stubComponents({ '/ui/demo/DemoWhy.vue': [] })
   const view = mount((await import('../../../../apps/book/chapter/DemoView.vue')).default, {
     props: { player: pausedPlayer({}), demo },
+    attachTo: document.body,
   })
   await settle()
   expect(stylesOf(view, '.view-frame', '--scale')).toEqual([scale])
