@@ -7,7 +7,7 @@ import { revisionsOf } from '../../grading/lab/revisions.ts'
 import { csvRows } from '../../shared/csv-cells.ts'
 import { findFreeName } from '../exam/frozen-sheets.ts'
 import { studentDeadline, listStudents, type Student } from '../roster/student.ts'
-import { parseTimestamp } from '../roster/timestamps.ts'
+import { dayMs, parseTimestamp } from '../roster/timestamps.ts'
 import { formatLateRule } from '../grades/late-rule.ts'
 import { labAssignments, type Assignment, type LabAssignment, type StoredTerm } from '../term/assignment.ts'
 import { formatTime } from '../term/format-time.ts'
@@ -25,14 +25,14 @@ const header = `# To grade this class, run this in Peerlab's directory: npx peer
 
 # Your platform's export, or a CSV file with the columns id,name,email.`
 
-const examples = `
+const examples = (now: number): string => `
   # week-4:
   #   labs: [04-partitions]
-  #   due: 2027-02-15 18:00
+  #   due: ${dateIn(28, now)} 18:00
   #   submissions: [downloads/week-4.zip, downloads/week-4-late.zip] # The best version counts.
   #   roster: [downloads/week-4.csv, downloads/week-4-late.csv] # Moodle's worksheets, or id,handed_in
   #   groups: { red: [s1001, s1002] }
-  #   extensions: { s1042: 2 days, red: 2027-02-17 }
+  #   extensions: { s1042: 2 days, red: ${dateIn(30, now)} }
   #   excused: [s1077] # Left out of this student's weighted grade
   #   weight: 25
 
@@ -44,7 +44,8 @@ const examples = `
   # talk: { grades: talks.csv, outOf: 20, weight: 10 }
 `
 
-export function blankDraft(): Draft {
+/** @param now in ms since 1970 */
+export function blankDraft(now = Date.now()): Draft {
   const text = `${header}
 roster: roster.csv
 # The key from "class new". Without it, only the public tests run.
@@ -67,10 +68,10 @@ late: { rate: 10%/day, max: 50% }
 assignments:
   week-3:
     labs: [03-gossip]
-    due: 2027-02-08 # The end of that day
+    due: ${dateIn(21, now)} # The end of that day
     submissions: downloads/week-3.zip
     weight: 25
-${examples}`
+${examples(now)}`
   return { text }
 }
 
@@ -106,7 +107,7 @@ export function draftFromResults(
     '# The results already have the work for these assignments, so list only new downloads under "submissions".',
     'assignments:',
     ...assignments.flatMap((assignment) => assignmentLines(assignment, timeZone)),
-    examples,
+    examples(Date.now()),
   ]
   return { text: lines.join('\n'), roster }
 }
@@ -162,6 +163,10 @@ function formatDeadline(timestamp: number, zone: string): string {
   const time = formatTime(timestamp, zone)
   const exact = [time.split(' ')[0]!, time].find((text) => parseTimestamp(text, { zone }) === timestamp)
   return exact ?? new Date(timestamp).toISOString()
+}
+
+function dateIn(days: number, now: number): string {
+  return formatTime(now + days * dayMs).split(' ')[0]!
 }
 
 function rosterCsv(students: readonly Student[]): string {
