@@ -3,7 +3,7 @@ import { fullLine } from '../../shared/safe-text.ts'
 import { inputRequiredError } from '../shared/failure.ts'
 import { formatNames } from '../shared/format-names.ts'
 import type { DownloadCheck } from './class-overview.ts'
-import { setTimeOption, uploadId } from './grades/lab-code.ts'
+import { setTimeOption } from './history/upload-ids.ts'
 import type { ReadDownload } from './read-download.ts'
 import { nameKey } from './roster/name-keys.ts'
 import { displayName, type Student } from './roster/student.ts'
@@ -65,7 +65,7 @@ function findOtherWorksheet({ settings, labSubmissions }: ReadDownload): Contrad
   }
 }
 
-/** The class's deadline may be later than the one on Canvas, but not even that explains a later upload without the flag. */
+/** The class's deadline may be later than the one on Canvas, but then a later upload without the flag needs an extension. */
 function findEarlyLateFlags(download: ReadDownload, uploads: readonly LabSubmission[]): Contradiction | undefined {
   const { due, late } = download.settings
   if (due === null || late === null) return undefined
@@ -78,7 +78,7 @@ function findEarlyLateFlags(download: ReadDownload, uploads: readonly LabSubmiss
   const names = formatNames([...new Set(flagged.map(({ submission }) => submission))])
   return {
     message: `Canvas marks these submissions as late, but their times in the roster are on time: ${names}.`,
-    fix: 'Correct their "handed_in" cells.',
+    fix: 'Check their "handed_in" cells. They can be right if your deadline is later than the one on Canvas.',
     wrong: flagged.filter((work) => unflagged.some((each) => each.firstSubmitted.at > work.firstSubmitted.at)),
   }
 }
@@ -103,7 +103,7 @@ function describeUnusedTimes(download: ReadDownload, uploads: readonly LabSubmis
       withoutUpload.push(row)
       continue
     }
-    const options = Array.from(byLab.values(), (work) => setTimeOption(uploadId(work), handedIn, timeZone))
+    const options = Array.from(byLab.values(), (work) => setTimeOption(work, handedIn, timeZone))
     lines.push(
       `Not using the roster's time for ${fullLine(displayName(row))}, because ${explainUnusedTime(listed)}. ` +
         `To give it to their latest upload, grade again with ${options.join(' ')}`,

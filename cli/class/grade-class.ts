@@ -19,6 +19,7 @@ import { printOpenQuestions, printQuestions } from './questions.ts'
 import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import type { ClassState } from './history/state.ts'
 import { wordingFor } from './spell-option.ts'
+import { labAssignments } from './term/assignment.ts'
 import { describeResults, describeSchedule } from './term/describe-term.ts'
 import { holdExams } from './term/hold-exams.ts'
 import { combineGrades } from './term/lab-grades.ts'
@@ -103,9 +104,11 @@ function checkShard(plan: GradingPlan): void {
   }
   // Shards divide the submissions by list position, so adding each shard's stored work would make their lists
   // inconsistent.
-  if (plan.shard.count === 1 || plan.term.kept.length === 0) return
+  const downloaded = labAssignments(plan.term).flatMap(({ labs, hasDownload }) => (hasDownload ? labs : []))
+  const kept = plan.term.kept.filter(({ lab }) => downloaded.includes(lab))
+  if (plan.shard.count === 1 || kept.length === 0) return
   throw inputRequiredError(
-    `The shard in ${plan.out} holds earlier work that this download would lose: ${listWork(plan.term.kept)}.`,
+    `The shard in ${plan.out} holds earlier work that this download would lose: ${listWork(kept)}.`,
     'Grade this download into new shard directories. Merge the old shards and then the new ones into the same --out directory.',
   )
 }

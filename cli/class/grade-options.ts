@@ -117,7 +117,7 @@ export const gradeOptions = {
   },
   setTime: {
     flag: '--set-time <id=date>',
-    help: 'Set the time of a stored upload, by its ID in the review list (repeat for each upload)',
+    help: 'Set the time of a stored upload, by its ID in index.html (repeat for each upload)',
     collect: collectLines,
   },
   jobs: { heading: 'Other', flag: '--jobs <n>', help: 'Number of parallel jobs (default: one per CPU core)' },

@@ -1,18 +1,15 @@
 import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
 import { UsageError } from '../shared/failure.ts'
+import { isTimeZone } from './roster/time-zones.ts'
 import { interpretDate, type DateOptions, type DayOrder } from './roster/timestamps.ts'
 
 export function checkZone(zone: string | undefined): void {
-  try {
-    new Intl.DateTimeFormat('en', { timeZone: zone })
-  } catch (error) {
-    throw new UsageError(
-      `Unknown time zone "${zone}" for --time-zone.`,
-      'Use an IANA name, such as --time-zone Europe/Berlin.',
-      error,
-    )
-  }
+  if (zone === undefined || isTimeZone(zone)) return
+  throw new UsageError(
+    `Unknown time zone "${zone}" for --time-zone.`,
+    'Use an IANA name, such as --time-zone Europe/Berlin.',
+  )
 }
 
 export function checkEncoding(encoding: string | undefined): void {

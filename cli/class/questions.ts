@@ -73,13 +73,16 @@ function reviewLines({ reviews }: ClassGrades, folder: string): string[] {
   ]
 }
 
-function timeLines({ reviews }: ClassGrades, folder: string): string[] {
+function timeLines({ reviews, earlierReviews = [] }: ClassGrades, folder: string): string[] {
   const times = reviews.filter(({ timeKey }) => timeKey !== undefined)
-  if (times.length === 0) return []
+  const names = formatNames([...new Set(earlierReviews.map(({ student }) => displayName(student)))], maxListed)
+  const earlier = names === '' ? [] : [`Listed for review earlier, and unchanged (see index.html): ${names}.`]
+  if (times.length === 0) return earlier
   return [
-    `Peerlab needs you to review ${formatCount(times.length, 'submission times')}:`,
+    `Peerlab needs you to review ${formatCount(times.length, 'stored uploads')}:`,
     ...listLines(times.map((review) => itemLines(describeReview(review, folder)))),
     timeAdvice,
+    ...earlier,
   ]
 }
 

@@ -52,9 +52,9 @@ export function withdraw(context: Context, request: WithdrawRequest): void {
       if (score !== null) out.line(`  ${safeLine(id, 100)}: ${formatNumber(score)} → not in the gradebook`)
     }
     for (const line of notes) out.line(line)
-    out.line('If you grade a download that contains this work, it counts again.')
-    if (settings.classFile !== undefined)
-      out.line("Every run reads the class file's downloads, so remove it from those too.")
+    out.line(
+      'Grade again to count the work that your downloads have now. If that must not count, remove it there first.',
+    )
     if (labAssignments(rest).some((assignment) => assignment.settings.sheet !== undefined))
       out.line(
         'This doesn\'t change a grade that\'s already on the platform. To change it, use "npx peerlab class set".',

@@ -143,7 +143,9 @@ class DeclarationReader {
     const canUnlist = earlier?.settings.classFile !== undefined && downloads.length > 0
     const isUnlisted = ({ download = '', isArchived }: LabSubmission): boolean =>
       canUnlist && !isArchived && existsSync(download) && !existing.some(({ path }) => path === download)
-    return { ...described, kind: entry.kind, settings, downloads, isUnlisted }
+    const disputedExtensions = this.#rosters.findDisputedExtensions(entry, existing)
+    const disputes = disputedExtensions.length > 0 && { disputedExtensions }
+    return { ...described, ...disputes, kind: entry.kind, settings, downloads, isUnlisted }
   }
 
   async #readDownload(entry: LabsEntry, { path, source }: FileReference, roster: Roster): Promise<ReadDownload> {

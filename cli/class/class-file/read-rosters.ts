@@ -2,14 +2,14 @@ import { existsSync } from 'node:fs'
 import { readManifests } from '../../grading/lab/manifest.ts'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
 import { holdHandovers, identifyStudents } from '../history/identify-students.ts'
-import { classWideSheet, overlayRoster } from '../roster/assignment-roster.ts'
+import { classWideSheet, matchRows, overlayRoster } from '../roster/assignment-roster.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { columnTitle, formerGradeName, letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import { formatOf } from '../roster/platform-sheets.ts'
 import { readRoster } from '../roster/read-roster.ts'
 import type { Roster, RosterOptions } from '../roster/roster.ts'
 import { studentDeadline, displayName, type Student } from '../roster/student.ts'
-import type { StoredTerm } from '../term/assignment.ts'
+import type { DisputedExtension, StoredTerm } from '../term/assignment.ts'
 import { requireStudents } from './find-students.ts'
 import type { ClassFile, Entry, LabsEntry } from './read-class-file.ts'
 import { readExtension, withLine, type Entries, type FileReference } from './values.ts'
@@ -70,6 +70,41 @@ export class ClassRosters {
       rosters.push(own === undefined ? base : overlayRoster(base, own, { due: entry.due, zone: this.#file.zone }))
     }
     return (rosters.length > 0 ? rosters : [this.#shared]).map((roster) => this.#withEntry(roster, entry))
+  }
+
+  /** Compares the deadlines that each of these downloads' rosters would give by itself. */
+  findDisputedExtensions(entry: LabsEntry, downloads: readonly FileReference[]): DisputedExtension[] {
+    if (entry.rosters.length < 2) return []
+    const claims = downloads.flatMap((download) => {
+      const reference = findRosterFile(entry, download)!
+      const own = this.#readOwn(reference, entry)
+      const rows = own.hasDeadlines ? matchRows(this.students, own.students) : []
+      return Array.from(rows, ([{ id }, row]) => ({
+        id,
+        file: reference.source.text(),
+        deadline: this.#deadlineOf(row, entry),
+      }))
+    })
+    // The class file and the class's roster can grant an extension too, whatever these rosters say.
+    const groups = new Map(
+      this.forDownloads(entry, downloads)
+        .at(-1)!
+        .students.map(({ id, group }) => [id, group]),
+    )
+    const grouped = this.students.map((student) => ({ ...student, group: groups.get(student.id)! }))
+    return withExtensions(grouped, entry, this.#file, this.remembered).flatMap((student) => {
+      const own = claims.filter(({ id }) => id === student.id).sort((a, b) => a.deadline - b.deadline)
+      if (own.length < 2) return []
+      const deadline = Math.max(own[0]!.deadline, this.#deadlineOf(student, entry))
+      const latest = own.at(-1)!
+      return deadline < latest.deadline
+        ? { student: student.id, grantedIn: latest.file, missingFrom: own[0]!.file, deadline }
+        : []
+    })
+  }
+
+  #deadlineOf(student: Student, { due }: LabsEntry): number {
+    return studentDeadline(student, due, this.#file.zone) ?? 0
   }
 
   /**

@@ -2,7 +2,14 @@ import { isOurEntry, type ExportRecord } from '../history/platform-grades.ts'
 import { platformEntries } from '../roster/lab-columns.ts'
 import { studentWithId, type Student } from '../roster/student.ts'
 import { isGradable, uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
-import { allowedVersions, bestWork, couldWin, countedWork, type VersionScore } from './counted-work.ts'
+import {
+  allowedVersions,
+  bestWork,
+  couldWin,
+  countedWork,
+  type CountedWork,
+  type VersionScore,
+} from './counted-work.ts'
 import { gradeStudent, type AssignmentInputs } from './grade-student.ts'
 import { measureLateness, type LabLateness, type LateDayUse } from './lateness.ts'
 import { findOwnership, type UnmatchedSubmission } from './ownership.ts'
@@ -19,6 +26,10 @@ export interface ClassGrades {
   readonly unmatched: readonly UnmatchedSubmission[]
   /** The grades that may be too low, in the order of `all`. */
   readonly reviews: readonly Review[]
+  /** The reviews of uploads and times that still apply, but were listed before the latest lab was graded. */
+  readonly earlierReviews?: readonly Review[]
+  /** What the grades are based on, by student ID. Only a single assignment's grades have it. */
+  readonly work?: ReadonlyMap<string, readonly CountedWork[]>
 }
 
 export interface GradeInputs extends AssignmentInputs {
@@ -37,7 +48,8 @@ export function computeGrades(
   const { students, unmatched, grade } = createGrader(inputs)
   const results = students.map((student) => grade(student, findLateDays?.(student) ?? { days: 0 }))
   const all = results.map((result) => result.grade)
-  return { all, unmatched, reviews: results.flatMap((result) => result.findReviews()) }
+  const work = new Map(results.map((result) => [result.grade.student.id, result.work]))
+  return { all, unmatched, work, reviews: results.flatMap((result) => result.findReviews()) }
 }
 
 /**
@@ -64,6 +76,7 @@ interface Grader {
 
 interface StudentResult {
   readonly grade: StudentGrade
+  readonly work: readonly CountedWork[]
   /** Whether any version has a late penalty, including those that don't count. */
   readonly hasPenalty: () => boolean
   readonly findReviews: () => Review[]
@@ -107,13 +120,16 @@ function createGrader(inputs: GradeInputs): Grader {
     const untimed = untimedWork.filter(
       (each) => owned.includes(uploadName(each)) && couldWin(each, candidates, assess, settings.rules?.freeDays),
     )
-    const work = settings.labs.map((lab) => {
+    const firstCopyOf = (version: LabSubmission): LabSubmission =>
+      candidates.find((each) => each.lab === version.lab && each.firstSubmitted === labTime(version)) ?? version
+    const work = settings.labs.map((lab): CountedWork => {
       const newest = countedWork(lab, labSubmissions, settings)
       if (newest.labSubmission === undefined || !isGradable(newest.labSubmission)) return newest
       const owners = ownership.owners.get(newest.labSubmission.submission) ?? []
-      const versions = allowedVersions(newest.labSubmission, { candidates, owners })
+      const versions = allowedVersions(newest.labSubmission, { candidates, owners }).map(firstCopyOf)
       const timeNotes = findTimeNotes({ versions, labTime, scoreAt, settings })
-      return { ...bestWork(newest, { candidates, owners, assess }), timeNotes }
+      const best = bestWork(newest, { candidates, owners, assess })
+      return { ...best, versions, upload: firstCopyOf(best.labSubmission!), timeNotes }
     })
     const entries = settings.sheet ? platformEntries(settings.sheet, settings.labs, student.id) : []
     const entered = entries.filter((each) => !isOurEntry(each, inputs.exports?.get(student.id)))
@@ -121,6 +137,7 @@ function createGrader(inputs: GradeInputs): Grader {
     const result = gradeStudent(inputs, own)
     return {
       grade: result,
+      work,
       hasPenalty: () => candidates.some((each) => each.missing === undefined && measure(each).penalty > 0),
       findReviews: () => findReviews(result, { ...own, labSubmissions: candidates, report, assess, settings }),
     }

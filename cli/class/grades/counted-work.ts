@@ -23,6 +23,10 @@ export interface CountedWork {
   readonly isWork: boolean
   /** What the newest code would earn after its late penalty, if different code counts instead. */
   readonly newestScore?: number | undefined
+  /** The versions that can count. If several have the same code, each stands for the one that was submitted first. */
+  readonly versions?: readonly LabSubmission[]
+  /** The one of those that counts. */
+  readonly upload?: LabSubmission
   readonly timeNotes?: readonly TimeNote[]
 }
 

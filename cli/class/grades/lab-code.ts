@@ -1,7 +1,5 @@
-import { createHash } from 'node:crypto'
 import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
-import { contentHash, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
-import { formatTime } from '../term/format-time.ts'
+import { contentHash, type LabSubmission } from '../submissions/lab-submission.ts'
 
 let cachedManifests: readonly Manifest[] | undefined
 
@@ -22,15 +20,4 @@ export function labCodeHasher(): (labSubmission: LabSubmission) => string {
     hashes.set(labSubmission, hash)
     return hash
   }
-}
-
-/** Identifies one student's code for a lab at one time, for `--set-time`. */
-export function uploadId(work: LabSubmission, at = work.firstSubmitted?.at): string {
-  const facts = [work.owners?.[0]?.id ?? uploadName(work), work.lab, labCodeHasher()(work), at]
-  return createHash('sha256').update(JSON.stringify(facts)).digest('hex').slice(0, 8)
-}
-
-/** Without a time, the option has a placeholder for the instructor to replace. */
-export function setTimeOption(id: string, at?: number, timeZone?: string): string {
-  return `--set-time ${id}=${at === undefined ? 'TIME' : formatTime(at, timeZone).replace(' ', 'T')}`
 }

@@ -8,7 +8,6 @@ import { describeTime } from '../term/format-time.ts'
 import type { CountedWork, StudentInputs } from './counted-work.ts'
 import { describeLatePenalty, type LabLateness } from './lateness.ts'
 import type { LabGrade } from './student-grade.ts'
-import { describeRememberedTime } from './time-notes.ts'
 import { unidentifiedRemark, type PendingGrade } from './pending-grades.ts'
 
 /** The details of one student's grade. `work`, `labs`, `parts`, and `lateness` are in the order of the class's labs. */
@@ -33,7 +32,7 @@ export function gradeRemarks(details: GradeDetails): string[] {
     ),
     ...lateDayRemarks(details),
     ...lateRemarks(details),
-    ...work.flatMap((each, i) => versionRemarks(each, parts[i]!, settings.timeZone)),
+    ...work.flatMap((each, i) => versionRemarks(each, parts[i]!)),
     ...work.flatMap(({ labSubmission }) =>
       labSubmission === undefined ? [] : submissionRemarks(labSubmission, submission, pending),
     ),
@@ -70,14 +69,9 @@ function uncountedRemarks({ labSubmissions, work }: GradeDetails): string[] {
   return names.length === 0 ? [] : [`other submissions that don't count: ${formatNames([...new Set(names)])}`]
 }
 
-function versionRemarks(work: CountedWork, { score, byHand }: LabGrade, timeZone: string | undefined): string[] {
-  if (score === null || byHand !== undefined) return []
-  const { lab, newestScore, timeNotes = [] } = work
-  const remembered = timeNotes.filter(({ kind }) => kind === 'remembered')
-  const remarks = remembered.map((note) => describeRememberedTime(note, timeZone))
-  if (newestScore !== undefined)
-    remarks.unshift(`an earlier version counts, because the newest one would score ${formatNumber(newestScore)}`)
-  return remarks.map((remark) => `${lab}: ${remark}`)
+function versionRemarks({ lab, newestScore }: CountedWork, { score, byHand }: LabGrade): string[] {
+  if (score === null || byHand !== undefined || newestScore === undefined) return []
+  return [`${lab}: an earlier version counts, because the newest one would score ${formatNumber(newestScore)}`]
 }
 
 function submissionRemarks(

@@ -3,6 +3,7 @@
  * whose code never ran or whose student submitted possible work that the grade doesn't reflect.
  */
 import { describeFailure, whyNotRun, type LabReport } from '../../grading/report.ts'
+import { uploadId } from '../history/upload-ids.ts'
 import type { Student } from '../roster/student.ts'
 import { contentHash, type LabSubmission } from '../submissions/lab-submission.ts'
 import type { ClassSettings } from './class-settings.ts'
@@ -24,8 +25,12 @@ export interface Review {
   readonly isQuestion: boolean
   /** Set if fixing the submitted files could raise the grade. */
   readonly isAboutFiles?: true
-  /** Set if it's about a submission time. It identifies the review from one run to the next. */
+  /** Set if it's about a stored upload or a time. It identifies the review from one run to the next. */
   readonly timeKey?: string
+  /** The IDs of the uploads whose stored time it compares with the files. */
+  readonly uploadIds?: readonly string[]
+  /** Whether its last reason refers to a `class withdraw` command. */
+  readonly offersWithdraw?: boolean
 }
 
 /** Its `labSubmissions` include the earlier versions. */
@@ -81,8 +86,9 @@ function reviewTimes(
 ): Review[] {
   if (grade.points === null || grade.byHand !== undefined) return []
   return timeNotes.map((note) => {
-    const reasons = describeTimeNote(note, student, settings.timeZone)
-    return { student, lab, grade, reasons, isQuestion: false, timeKey: noteKey(note) }
+    const reasons = describeTimeNote(note, settings.timeZone)
+    const uploadIds = note.kind === 'stale' ? [uploadId(note.work)] : []
+    return { student, lab, grade, reasons, isQuestion: false, timeKey: noteKey(note), uploadIds }
   })
 }
 

@@ -1,20 +1,20 @@
-/** Finds the grades that depend on which of two times is right. We can't tell a slip from a resubmission, so we say so. */
-import { formatArgument } from '../../shared/format.ts'
-import type { Student } from '../roster/student.ts'
+/** Finds the doubtful times that grading today's files alone wouldn't reveal. We can't tell a slip from a resubmission. */
+import { setTimeOption, uploadId } from '../history/upload-ids.ts'
+import { dayMs } from '../roster/timestamps.ts'
 import { uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
 import { isFlaggedLate } from '../submissions/platform-names.ts'
-import { formerTimes, isGiven, isTyped } from '../submissions/upload.ts'
+import { formerTimes, isGiven, isTyped, unknownTime } from '../submissions/upload.ts'
 import { describeTime } from '../term/format-time.ts'
 import type { ClassSettings } from './class-settings.ts'
-import { setTimeOption, uploadId } from './lab-code.ts'
 
 export interface TimeNote {
   /**
-   * The time that counts isn't the one in the files (`remembered`), has replaced an earlier one (`changed`) or an
-   * earlier file date (`predated`), first came with other code (`inherited`), or is before the deadline although Canvas
-   * marks the upload as late (`flagged`).
+   * The time that counts has replaced an earlier one (`changed`) or an earlier file date (`predated`), is after the run
+   * that read the code (`future`), keeps a better version from counting (`overwritten`), can't be checked because the
+   * files have another upload's time (`stale`), first came with other code (`inherited`), or is before the deadline
+   * although Canvas marks the upload as late (`flagged`).
    */
-  readonly kind: 'remembered' | 'changed' | 'predated' | 'inherited' | 'flagged'
+  readonly kind: 'changed' | 'predated' | 'future' | 'overwritten' | 'stale' | 'inherited' | 'flagged'
   readonly work: LabSubmission
   /** The time that counts, in ms since 1970. */
   readonly at: number
@@ -27,7 +27,7 @@ interface NoteInputs {
   readonly versions: readonly LabSubmission[]
   readonly labTime: (work: LabSubmission) => SubmissionTime
   readonly scoreAt: (work: LabSubmission, time: SubmissionTime, lateDays: number) => number
-  readonly settings: Pick<ClassSettings, 'due' | 'late' | 'rules'>
+  readonly settings: Pick<ClassSettings, 'due' | 'late' | 'rules' | 'asOf'>
 }
 
 /** Tries every number of late days, because a time that saves one can raise another assignment's grade. */
@@ -43,26 +43,16 @@ export function findTimeNotes(inputs: NoteInputs): TimeNote[] {
 export function noteKey({ kind, work, at, otherAt }: TimeNote): string {
   // If the instructor types a time that still doesn't count, they have to hear about it again.
   const isTypedIn = work.shownTime !== undefined && isTyped(work.shownTime)
-  return [kind, uploadId(work, at), otherAt, isTypedIn].join(' ')
-}
-
-/** Tells the student about a remembered time, without a final period. */
-export function describeRememberedTime({ work, at, otherAt }: TimeNote, timeZone: string | undefined): string {
-  const subject = work.isOverwritten ? 'an earlier version' : 'the code'
-  return (
-    `${subject} counts as submitted at ${describeTime(at, timeZone)}, as recorded earlier, ` +
-    `but the latest files say ${describeTime(otherAt, timeZone)}`
-  )
+  return [kind, uploadId(work), at, otherAt, isTypedIn].join(' ')
 }
 
 /** Tells the instructor what we found, and then how to change it. */
-export function describeTimeNote(note: TimeNote, student: Student, timeZone: string | undefined): string[] {
+export function describeTimeNote(note: TimeNote, timeZone: string | undefined): string[] {
   const { kind, work, at, otherAt } = note
-  const id = uploadId(work, at)
   const time = describeTime(at, timeZone)
   if (kind === 'flagged') {
     const step = work.isArchived
-      ? `grade again with ${setTimeOption(id)}`
+      ? `grade again with ${setTimeOption(work)}`
       : "update the time in the assignment's roster"
     return [
       `Canvas marks "${uploadName(work)}" as late, but it counts as submitted at ${time}, which is on time`,
@@ -72,31 +62,38 @@ export function describeTimeNote(note: TimeNote, student: Student, timeZone: str
   if (kind === 'inherited') {
     return [
       `"${uploadName(work)}" counts as submitted at ${time}, but that time first came with earlier code`,
-      `if this code was submitted later, grade again with ${setTimeOption(id)}`,
+      `if this code was submitted later, grade again with ${setTimeOption(work)}`,
     ]
   }
   if (kind === 'predated') {
     return [
       `"${uploadName(work)}" counts as submitted at ${time}, but the same code had a file date of ${describeTime(otherAt, timeZone)}`,
-      `if the student also submitted this code earlier, grade again with ${setTimeOption(id)}`,
+      `if the student also submitted this code earlier, grade again with ${setTimeOption(work)}`,
     ]
   }
   if (kind === 'changed') {
     return [
       `the time of "${uploadName(work)}" changed from ${describeTime(otherAt, timeZone)} to ${time}, but its code didn't`,
-      `if the first time was right for this code, grade again with ${setTimeOption(id, otherAt, timeZone)}`,
+      `if the first time was right for this code, grade again with ${setTimeOption(work, otherAt, timeZone)}`,
     ]
   }
-  const reset = `--reset-times ${formatArgument(`${work.lab}:${student.id}`)} to use the files' time, or with `
-  return [
-    describeRememberedTime(note, timeZone),
-    `if the recorded time is wrong, grade again with ${work.isOverwritten || work.hasStaleFiles ? '' : reset}${setTimeOption(id)}`,
-  ]
+  if (kind === 'stale') {
+    return [
+      `"${uploadName(work)}" counts as submitted at ${time}, as recorded earlier, but the files say ${describeTime(otherAt, timeZone)}`,
+      `to correct or confirm that time, grade again with ${setTimeOption(work)}`,
+    ]
+  }
+  const finding =
+    kind === 'future'
+      ? `"${uploadName(work)}" counts as submitted at ${time}, but Peerlab had read it by ${describeTime(otherAt, timeZone)}`
+      : `an overwritten version of "${uploadName(work)}" would earn more, but counts as submitted at ${time}`
+  return [finding, `if it was submitted earlier, grade again with ${setTimeOption(work)}`]
 }
 
 function isUndisputed(work: LabSubmission, time: SubmissionTime): boolean {
   const hasHistory = time.former !== undefined || time.inheritedAt !== undefined
-  return time.at === work.shownTime?.at && !hasHistory && !isFlaggedLate(uploadName(work))
+  const isFuture = (time.at ?? 0) > (work.receipt?.readAt ?? Infinity)
+  return !work.isOverwritten && !work.hasStaleFiles && !hasHistory && !isFuture && !isFlaggedLate(uploadName(work))
 }
 
 function findNotesWith(lateDays: number, { versions, labTime, scoreAt, settings }: NoteInputs): TimeNote[] {
@@ -105,24 +102,32 @@ function findNotesWith(lateDays: number, { versions, labTime, scoreAt, settings 
   const winner = versions[scores.indexOf(best)]
   // A stale time doesn't show that the code had been submitted by then.
   const backed = versions.filter((work) => !work.hasStaleFiles || work.shownTime?.at === labTime(work).at)
-  const bestByFiles = Math.max(0, ...backed.map((work) => scoreAt(work, work.shownTime ?? labTime(work), lateDays)))
+  const bestBacked = Math.max(0, ...backed.map((work) => scoreAt(work, labTime(work), lateDays)))
   return versions.flatMap((work) => {
     const time = labTime(work)
     const { at } = time
     const { shownTime = time } = work
     if (at === null) return []
-    const notes: TimeNote[] = []
-
-    const raisesGrade = work === winner && best > bestByFiles
-    const lowersGrade = scoreAt(work, shownTime, lateDays) > best
-    if (shownTime.at !== null && (raisesGrade || lowersGrade))
-      notes.push({ kind: 'remembered', work, at, otherAt: shownTime.at })
+    const couldWin = scoreAt(work, unknownTime, lateDays) > best
+    // We take the instructor's word, unless their time has yet to come.
+    const readAt = (time.setWhile === undefined ? work.receipt?.readAt : settings.asOf) ?? at
+    // A date without a time means the end of that day, which may not be over yet.
+    const isFuture = at > readAt + dayMs || scoreAt(work, { ...time, at: readAt }, lateDays) > best
+    const notes: TimeNote[] = couldWin && isFuture ? [{ kind: 'future', work, at, otherAt: readAt }] : []
+    if (time.setWhile !== undefined) return notes
 
     const better = formerTimes(time).filter((each) => each.latest === undefined && scoreAt(work, each, lateDays) > best)
     const given = better.find(isGiven)
     const fileDate = better.find(({ from }) => from === 'files')?.at ?? undefined
     if (given !== undefined) notes.push({ kind: 'changed', work, at, otherAt: given.at })
     else if (fileDate !== undefined) notes.push({ kind: 'predated', work, at, otherAt: fileDate })
+
+    // A file's date is only when it was downloaded, and an upload can't be later than the one that replaced it.
+    const mayBeEarlier = time.from === 'files' || (shownTime.at ?? at) < at
+    if (work.isOverwritten && couldWin && mayBeEarlier && notes.length === 0)
+      notes.push({ kind: 'overwritten', work, at, otherAt: shownTime.at ?? at })
+
+    if (work === winner && best > bestBacked) notes.push({ kind: 'stale', work, at, otherAt: shownTime.at ?? at })
 
     const { inheritedAt = at } = time
     if (work === winner && scoreAt(work, { ...time, at: inheritedAt }, lateDays) < best)

@@ -1,10 +1,10 @@
 import { fullLine } from '../../../shared/safe-text.ts'
+import { setTimeOption } from '../history/upload-ids.ts'
 import type { Student } from '../roster/student.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { timeOf } from '../submissions/upload.ts'
 import { describeTime } from '../term/format-time.ts'
 import type { CountedWork } from './counted-work.ts'
-import { setTimeOption, uploadId } from './lab-code.ts'
 import type { UploadOrder } from './upload-times.ts'
 
 export const missingSubmissionQuestion =
@@ -20,16 +20,15 @@ export function timeQuestion(work: readonly CountedWork[], untimed: readonly Lab
 export function describeUntimed(upload: LabSubmission, timeZone: string | undefined): string[] {
   const name = `"${fullLine(uploadName(upload))}"`
   const { at, latest = 0 } = timeOf(upload)
-  const id = uploadId(upload)
   if (upload.isArchived) {
     return [
       `the version of ${name} that Peerlab read at ${describeTime(latest, timeZone)} was overwritten before its time was known`,
-      `grade again with ${setTimeOption(id)}, or leave that version out with --anyway`,
+      `grade again with ${setTimeOption(upload)}, or leave that version out with --anyway`,
     ]
   }
   return [
     `${name} has new code, but its time is still an earlier upload's, so update the time in the assignment's roster`,
-    `if that time is right, as when you repaired the file, grade again with ${setTimeOption(id, at ?? undefined, timeZone)}`,
+    `if that time is right, as when you repaired the file, grade again with ${setTimeOption(upload, at ?? undefined, timeZone)}`,
   ]
 }
 

@@ -5,27 +5,30 @@ import { UsageError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { findStudent } from '../edit-class.ts'
 import type { GradingRequest } from '../grade-options.ts'
-import { uploadId } from '../grades/lab-code.ts'
 import { findOwnership } from '../grades/ownership.ts'
 import { parseDateOption } from '../parse-options.ts'
+import { parsePrintedTime } from '../roster/printed-time.ts'
 import { listStudents } from '../roster/student.ts'
 import { isSameMinute, type DateOptions } from '../roster/timestamps.ts'
-import type { LabSubmission } from '../submissions/lab-submission.ts'
+import { wordingFor } from '../spell-option.ts'
+import type { LabSubmission, SubmissionTime } from '../submissions/lab-submission.ts'
 import { isGiven, isInDoubt, timeOf } from '../submissions/upload.ts'
 import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { DeclaredLabs, GradingDeclaration } from '../term/declaration.ts'
 import { describeTime } from '../term/format-time.ts'
+import { findUploads, setTimeOption } from './upload-ids.ts'
 import { findListedTime, isSetAside } from './upload-states.ts'
 
 export interface TimeEdit {
   /** Returns undefined if the edit isn't about this upload. `own` has all of its student's uploads of the lab. */
   readonly apply: (upload: LabSubmission, own: readonly LabSubmission[]) => LabSubmission | undefined
-  /** Tells the instructor which submissions it has changed. Throws if it had to change one, but didn't. */
-  readonly describe: (changed: readonly string[]) => string
+  /** Tells the instructor about the uploads that it changed, as they were. Throws if it had to change one, but didn't. */
+  readonly describe: (changed: readonly LabSubmission[]) => string
 }
 
 export function parseTimeEdits(request: GradingRequest, declaration: GradingDeclaration): TimeEdit[] {
-  const dates = { zone: declaration.settings.timeZone, order: declaration.dateOrder }
+  const { settings, dateOrder } = declaration
+  const dates = { zone: settings.timeZone, order: dateOrder, spell: wordingFor(settings).spell }
   const resets = request.resetTimes?.split('\n').map((text) => parseReset(text, declaration)) ?? []
   const times = request.setTime?.split('\n').map((text) => parseSetTime(text, dates)) ?? []
   return [...resets, ...times]
@@ -39,22 +42,20 @@ export interface RetimedLab {
 
 /** Applies a run's edits, and keeps track of the submissions that each one changes. */
 export class TimeEditor {
-  readonly #changed: ReadonlyMap<TimeEdit, Set<string>>
-  readonly #edited: LabSubmission[] = []
+  readonly #changed: ReadonlyMap<TimeEdit, LabSubmission[]>
 
   constructor(edits: readonly TimeEdit[]) {
-    this.#changed = new Map(edits.map((edit) => [edit, new Set()]))
+    this.#changed = new Map(edits.map((edit) => [edit, []]))
   }
 
   /** @param own one student's uploads of one lab */
   apply(own: readonly LabSubmission[]): LabSubmission[] {
     return own.map((upload) => {
       let result = upload
-      for (const [edit, names] of this.#changed) {
+      for (const [edit, changed] of this.#changed) {
         const edited = edit.apply(upload, own)
         if (edited === undefined) continue
-        names.add(upload.submission)
-        this.#edited.push(edited)
+        changed.push(upload)
         result = edited
       }
       return result
@@ -64,7 +65,7 @@ export class TimeEditor {
   /** Includes every member of an upload's group. */
   listRetimed(term: StoredTerm): RetimedLab[] {
     return labAssignments(term).flatMap(({ labs, settings }) => {
-      const edited = this.#edited.filter(({ lab }) => labs.includes(lab))
+      const edited = [...this.#changed.values()].flat().filter(({ lab }) => labs.includes(lab))
       if (edited.length === 0) return []
       return [...findOwnership(settings).owned].flatMap(([student, names]) =>
         edited.filter(({ submission }) => names.includes(submission)).map(({ lab }) => ({ student, lab })),
@@ -73,7 +74,7 @@ export class TimeEditor {
   }
 
   describe(): string[] {
-    return Array.from(this.#changed, ([edit, names]) => edit.describe([...names]))
+    return Array.from(this.#changed, ([edit, changed]) => edit.describe(changed))
   }
 }
 
@@ -97,8 +98,8 @@ function parseReset(text: string, { assignments, earlier }: GradingDeclaration):
     apply: (upload, own) => (labs.includes(upload.lab) && isOwned(upload) ? resetTime(upload, own) : undefined),
     describe: (changed) =>
       changed.length > 0
-        ? `${name}: Resetting the times of ${formatNames(changed)}.`
-        : `${safeLine(text)}: No times to reset. For a version that has been overwritten, use --set-time.`,
+        ? `${name}: Resetting the times of ${listNames(changed)}.`
+        : `${safeLine(text)}: No times to reset. To change an overwritten upload's time, or to withdraw wrong code, see "Stored uploads" in index.html.`,
   }
 }
 
@@ -116,28 +117,44 @@ function resetTime(upload: LabSubmission, own: readonly LabSubmission[]): LabSub
 
 function parseSetTime(text: string, dates: DateOptions): TimeEdit {
   const [id = '', date] = text.split(/=(.*)/)
-  const at = parseDateOption('--set-time', date, dates)
+  const at = parsePrintedTime(date ?? '', dates) ?? parseDateOption('--set-time', date, dates)
   if (at === null) {
     throw new UsageError(
       `Invalid --set-time: "${safeLine(text)}" needs both an upload's ID and a time.`,
-      'Copy the ID from the review list, as in --set-time 3f9a01c2=2027-02-08T17:58.',
+      'Copy the ID from "Stored uploads" in index.html, as in --set-time 3f9a01c2=2027-02-08T17:58.',
     )
   }
   return {
-    apply: (upload) => (uploadId(upload) === id ? setTime(upload, at) : undefined),
+    apply: (upload, own) => (findUploads(id, own).includes(upload) ? setTime(upload, at, own) : undefined),
     describe: (changed) => {
-      if (changed.length > 0) return `Setting the time of ${formatNames(changed)} to ${describeTime(at, dates.zone)}.`
+      if (changed.length > 0) return describeSetTime(changed[0]!, at, dates.zone)
       throw new UsageError(
         `Invalid --set-time: no upload has the ID "${safeLine(id)}".`,
-        'An ID changes with its time, so use it only once. To see the current IDs, grade without that option.',
+        'Copy the ID from "Stored uploads" in index.html.',
       )
     },
   }
 }
 
-function setTime(upload: LabSubmission, at: number): LabSubmission {
+function describeSetTime(upload: LabSubmission, at: number, zone: string | undefined): string {
+  const action = `Setting the time of ${listNames([upload])} (${upload.lab}) to ${describeTime(at, zone)}.`
+  const { at: before } = timeOf(upload)
+  if (before === null) return `${action} It had none.`
+  if (isSameMinute(at, before)) return `${action} It already had that time.`
+  return `${action} It was ${describeTime(before, zone)}. To go back, use ${setTimeOption(upload, before, zone)}`
+}
+
+function setTime(upload: LabSubmission, at: number, own: readonly LabSubmission[]): LabSubmission {
+  const setWhile = findListedTime(upload, own) === undefined ? 'gone' : 'listed'
+  return { ...upload, firstSubmitted: { ...overruleTime(upload, at), setWhile } }
+}
+
+function overruleTime(upload: LabSubmission, at: number): SubmissionTime {
   const shown = upload.isArchived ? undefined : upload.shownTime
-  if (shown === undefined || !isGiven(shown)) return { ...upload, firstSubmitted: { at, from: 'roster' } }
-  if (isSameMinute(at, shown.at)) return { ...upload, firstSubmitted: shown }
-  return { ...upload, firstSubmitted: { at, from: 'roster', rejectedAt: shown.at } }
+  if (shown === undefined || !isGiven(shown)) return { at, from: 'roster' }
+  return isSameMinute(at, shown.at) ? shown : { at, from: 'roster', rejectedAt: shown.at }
+}
+
+function listNames(uploads: readonly LabSubmission[]): string {
+  return formatNames([...new Set(uploads.map(({ submission }) => submission))])
 }

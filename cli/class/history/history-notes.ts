@@ -3,25 +3,17 @@ import { formatNames } from '../../shared/format-names.ts'
 import { formatArgument, formatNumber } from '../../shared/format.ts'
 import { displayName } from '../roster/student.ts'
 import { wordingFor } from '../spell-option.ts'
-import type { KeepReason } from '../submissions/versions.ts'
 import type { BuiltTerm, KeptWork } from '../term/build-term.ts'
-
-const reasons: { readonly [reason in Exclude<KeepReason, 'unclear'>]: string } = {
-  absent: "this download doesn't contain it",
-  older: 'this download has an older version',
-  untimed: 'the code has changed, but its submission time has not',
-  unusable: "the version in this download can't be graded",
-}
 
 /** Describes what this run takes from the database instead of the files, and what it sets aside. */
 export function historyNotes({ settings, labSubmissions, kept, renamed, departed }: BuiltTerm, out: string): string[] {
-  const notes = Object.entries(reasons).flatMap(([reason, text]) => {
-    const work = kept.filter((each) => each.reason === reason)
-    return work.length === 0 ? [] : [`Keeping earlier work because ${text}: ${listWork(work)}.`]
-  })
-  // Withdrawing the earlier work would give its time to the untimed code.
-  if (notes.length > 0 && kept.every(({ reason }) => reason !== 'untimed')) {
-    notes.push(`To discard earlier work, run: npx peerlab class withdraw <student> [lab] --out ${formatArgument(out)}`)
+  const notes: string[] = []
+  const absent = kept.filter(({ reason }) => reason === 'absent')
+  if (absent.length > 0) {
+    notes.push(
+      `Keeping earlier work because this download doesn't contain it: ${listWork(absent)}. ` +
+        `To discard it, run: npx peerlab class withdraw <student> [lab] --out ${formatArgument(out)}`,
+    )
   }
   const otherLabs = new Set(
     labSubmissions.flatMap(({ lab, missing }) => (missing === undefined && !settings.labs.includes(lab) ? lab : [])),
@@ -55,6 +47,6 @@ export function historyNotes({ settings, labSubmissions, kept, renamed, departed
 export function listWork(work: readonly KeptWork[]): string {
   const byLab = Map.groupBy(work, ({ lab }) => lab)
   return [...byLab]
-    .map(([lab, labWork]) => `${formatNames(labWork.map(({ submission }) => submission))} (${lab})`)
+    .map(([lab, labWork]) => `${formatNames([...new Set(labWork.map(({ submission }) => submission))])} (${lab})`)
     .join('; ')
 }

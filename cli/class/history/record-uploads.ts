@@ -55,7 +55,7 @@ export function recordUploads(
       upload = { ...upload, firstSubmitted: { ...timeOf(upload), inheritedAt: options.now } }
     }
 
-    if (record !== undefined) uploads[stored.indexOf(record)] = upload
+    if (record !== undefined) uploads[stored.indexOf(record)] = { ...upload, receipt: record.receipt }
     else uploads.push(options.isInQuestion(shown) ? { ...upload, isProvisional: true } : upload)
   }
   const timed = listed.filter(hasGivenTime).flatMap((shown) => records.get(shown) ?? [])

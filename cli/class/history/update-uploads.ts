@@ -4,6 +4,7 @@ import { mayBeSameUpload, timeOf } from '../submissions/upload.ts'
 import type { Declaration, DeclaredLabs, DeclaredSettings } from '../term/declaration.ts'
 import { isInPlace } from './match-uploads.ts'
 import { correctGoneUpload, recordUploads, type RecordOptions } from './record-uploads.ts'
+import { withReceipts } from './upload-ids.ts'
 import { UploadOwners } from './upload-owners.ts'
 import { countedUploads, isSetAside, withStates, type StateInputs } from './upload-states.ts'
 
@@ -33,7 +34,7 @@ export function updateUploads(
 ): AssignmentUploads {
   const { downloads, settings, isFromEarlierDownload = () => false } = declared
   const roster = settings.roster ?? []
-  const listed = downloads.flat()
+  const listed = downloads.flatMap((all, downloadIndex) => all.map((work) => ({ downloadIndex, ...work })))
   const stored = markUnlisted(undoProvisional(earlier, listed), declared)
   const owners = new UploadOwners([...stored, ...listed], downloads.at(-1) ?? [], roster)
   const replaceable = stored.filter((work) => !isFromEarlierDownload(work))
@@ -55,11 +56,12 @@ export function updateUploads(
     deadline: { ...settings, timeZone, freeDays: rules?.freeDays ?? 0 },
   }
   const byStudent = groupByOwnerAndLab(stored, listed, owners).map((own) => {
-    let uploads = recordUploads(own.stored, own.listed, recordOptions)
+    let uploads = recordUploads(withReceipts(own.stored, Math.min(lastRunAt, now)), own.listed, recordOptions)
     const last = uploads.at(-1)
     const hasRosterRow = last !== undefined && last.download === lastDownload && reread.has(lastDownload)
     if (hasRosterRow) uploads = correctGoneUpload(uploads, owners.rowOf(last))
     uploads = uploads.map((work) => owners.update(work))
+    uploads = withReceipts(uploads, now)
     uploads = editTimes?.(uploads) ?? uploads
     return withStates(uploads, stateInputs)
   })

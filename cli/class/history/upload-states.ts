@@ -55,9 +55,9 @@ export function countedUploads(uploads: readonly LabSubmission[]): LabSubmission
   return counted.map((upload) => {
     if (upload.firstSubmitted === undefined) return upload
     const listedTime = findListedTime(upload, listed)
-    const { firstSubmitted } = findTimeSource(upload, counted) ?? upload
+    const { firstSubmitted, receipt } = findTimeSource(upload, counted) ?? upload
     const isOverwritten = listedTime === undefined
-    return { ...upload, firstSubmitted, shownTime: listedTime ?? latest, isOverwritten, hasStaleFiles }
+    return { ...upload, firstSubmitted, receipt, shownTime: listedTime ?? latest, isOverwritten, hasStaleFiles }
   })
 }
 

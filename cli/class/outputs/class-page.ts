@@ -2,6 +2,8 @@ import { mean, median } from '@peerlab/engine/measures'
 import { formatNames } from '../../shared/format-names.ts'
 import type { TermResults } from '../term/term-results.ts'
 import { histogram } from './histogram.ts'
+import { historySection } from './history-section.ts'
+import type { UploadRow } from '../history/upload-rows.ts'
 import { html, type Markup } from '../../../shared/html.ts'
 import type { FailureGroup, ItemStatistics, SubmissionReports } from './item-analysis.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
@@ -36,6 +38,8 @@ export interface PageData {
   readonly preparedExams?: readonly string[]
   /** Default: none. */
   readonly uploads?: readonly Upload[]
+  /** Default: none. */
+  readonly uploadRows?: readonly UploadRow[]
 }
 
 const maxFailureGroups = 40
@@ -45,6 +49,7 @@ const sections = [
   ['files', 'Files'],
   ['scores', 'Scores'],
   ['students', 'Students'],
+  ['history', 'Stored uploads'],
   ['tasks', 'Tasks'],
   ['failures', 'Failures'],
   ['similar', 'Similar code'],
@@ -57,11 +62,12 @@ const sections = [
  * Renders the class summary as a self-contained page with no scripts or network requests. The output is deterministic.
  */
 export function renderClassPage(data: PageData): string {
-  const { settings, examined = [], uploads = [] } = data
+  const { settings, examined = [], uploads = [], uploadRows = [] } = data
   const medals = medalsSection(data.grades.all)
   const isEmpty: { readonly [id: string]: boolean } = {
     exams: examined.length === 0,
     medals: medals === null,
+    history: uploadRows.length === 0,
     files: uploads.length === 0,
   }
   const shownSections = sections.filter(([id]) => !isEmpty[id])
@@ -70,8 +76,9 @@ export function renderClassPage(data: PageData): string {
     <nav>${shownSections.map(([id, name]) => html`<a href="#${id}">${name}</a>`)}</nav>
     ${reviewSection(data.grades, data.out)}${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)}
     ${uploadsSection(uploads)} ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)}
-    ${list('Submissions', settings.summary ?? [])} ${tasks(data.items)} ${failures(data.failures)}
-    ${similaritySection(data.similarities)} ${medals}${examsSection(examined)} ${environmentSection(data)}`
+    ${list('Submissions', settings.summary ?? [])} ${historySection(uploadRows, settings.timeZone)} ${tasks(data.items)}
+    ${failures(data.failures)} ${similaritySection(data.similarities)} ${medals}${examsSection(examined)}
+    ${environmentSection(data)}`
   return htmlPage(`Class summary: ${settings.labs.join(', ')}`, classPageStyle, content)
 }
 

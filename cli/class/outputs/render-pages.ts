@@ -21,7 +21,7 @@ export function renderSummaryAndExams(
   final: FinalGrades,
   otherFiles: readonly string[] = [],
 ): Map<string, string> {
-  const { grades, term } = final
+  const { grades, term, uploadRows = [] } = final
   const { settings } = stored
   const labSubmissions = countedLabSubmissions(stored)
   const manifests = settings.labs.map((lab) => findManifest(lab))
@@ -43,6 +43,6 @@ export function renderSummaryAndExams(
   const preparedExams = exams.map(({ name }) => name).filter((name) => files.has(examPaths(name).sheets))
   const page = { grades, rows, items: itemStatistics(rows), failures: failureGroups(rows), similarities, settings }
   const uploads = term.hasTermGrade ? listUploads(stored, final, otherFiles) : []
-  files.set('index.html', renderClassPage({ ...page, out, term, examined, preparedExams, uploads }))
+  files.set('index.html', renderClassPage({ ...page, out, term, examined, preparedExams, uploads, uploadRows }))
   return files
 }

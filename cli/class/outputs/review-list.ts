@@ -7,6 +7,7 @@ import type { Review } from '../grades/reviews.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { displayName, type Student } from '../roster/student.ts'
 import { studentFileName } from './file-names.ts'
+import { collapsed } from './lab-section.ts'
 
 export interface ReviewItem {
   readonly student: Student
@@ -18,7 +19,7 @@ export interface ReviewItem {
 }
 
 export const timeAdvice =
-  'A time stands unless you change it. If a whole file of times was wrong, grade again with --reset-times <assignment>.'
+  'An upload and its time stand unless you change them. "Stored uploads" in index.html lists them all. If a whole file of times was wrong, grade again with --reset-times <assignment>.'
 
 /** @param isAboutFiles whether a change to the download could raise one of the grades */
 export function reviewAdvice(isAboutFiles: boolean): string {
@@ -28,13 +29,15 @@ export function reviewAdvice(isAboutFiles: boolean): string {
 }
 
 /** @param folder the results directory, as the commands should refer to it */
-export function describeReview({ student, lab, grade, reasons, timeKey }: Review, folder: string): ReviewItem {
+export function describeReview(review: Review, folder: string): ReviewItem {
+  const { student, lab, grade, reasons, timeKey, offersWithdraw } = review
   const item = { student, reasons: reasons.map((reason) => fullLine(reason)) }
   if (grade === undefined) return { ...item, status: `${lab}: affects only the medal`, commands: [] }
+  const uploadCommands = offersWithdraw ? [withdrawCommand(student, lab, folder)] : []
   return {
     ...item,
     status: `${lab}: ${grade.score === null ? 'no grade yet' : `${formatNumber(grade.score)} of ${grade.max} points`}`,
-    commands: timeKey === undefined ? [setCommand(student, lab, folder)] : [],
+    commands: timeKey === undefined ? [setCommand(student, lab, folder)] : uploadCommands,
   }
 }
 
@@ -59,10 +62,18 @@ export function describeUngraded(grade: StudentGrade, folder: string): ReviewIte
 }
 
 /** Returns null if no grade needs attention. */
-export function reviewSection({ all, reviews }: ClassGrades, folder: string): Markup | null {
+export function reviewSection({ all, reviews, earlierReviews = [] }: ClassGrades, folder: string): Markup | null {
   const ungraded = all.map((grade) => describeUngraded(grade, folder)).filter(({ commands }) => commands.length > 0)
   const items = [...ungraded, ...reviews.map((review) => describeReview(review, folder))]
-  if (items.length === 0) return null
+  const earlier = earlierReviews.map((review) => renderItem(describeReview(review, folder)))
+  const folded =
+    earlier.length === 0
+      ? null
+      : collapsed(
+          `Listed for review earlier, and unchanged (${earlier.length})`,
+          html`<div class="panel">${earlier}</div>`,
+        )
+  if (items.length === 0) return folded
   const advice = reviewAdvice(ungraded.length > 0 || reviews.some(({ isAboutFiles }) => isAboutFiles))
   const hasTimes = reviews.some(({ timeKey }) => timeKey !== undefined)
   const finding = hasTimes
@@ -70,7 +81,8 @@ export function reviewSection({ all, reviews }: ClassGrades, folder: string): Ma
     : 'These students may have done better than their grades show.'
   return html`<h2 id="review">Grades to review (${items.length})</h2>
     <p class="soft">${finding} ${advice} Run the commands in Peerlab’s directory.</p>
-    <div class="panel">${items.map(renderItem)}</div>`
+    <div class="panel">${items.map(renderItem)}</div>
+    ${folded}`
 }
 
 function renderItem({ student, status, reasons, commands }: ReviewItem): Markup {
@@ -88,6 +100,10 @@ function renderItem({ student, status, reasons, commands }: ReviewItem): Markup 
 /** The points are a placeholder, so that pasting the command can't confirm a zero by accident. */
 export function setCommand({ id }: Pick<Student, 'id'>, lab: string, folder: string): string {
   return `npx peerlab class set ${shellQuote(id)} ${shellQuote(lab)} POINTS --why "reviewed" --out ${shellQuote(folder)}`
+}
+
+function withdrawCommand({ id }: Student, lab: string, folder: string): string {
+  return `npx peerlab class withdraw ${shellQuote(id)} ${shellQuote(lab)} --out ${shellQuote(folder)}`
 }
 
 /** Student names are untrusted, so this removes the characters that a shell would interpret inside double quotes. */

@@ -66,7 +66,7 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
 }
 
 /** An assignment's roster may be older than the class's, so it can have any identity that a student has had. */
-function matchRows(students: readonly Student[], rows: readonly Student[]): Map<Student, Student> {
+export function matchRows(students: readonly Student[], rows: readonly Student[]): Map<Student, Student> {
   const identities = new Map(students.map((student) => [student, [student, ...formerRows(student)]]))
   const generations = Math.max(...[...identities.values()].map(({ length }) => length))
   const pairs = new Map<Student, Student>()

@@ -77,6 +77,10 @@ export class RosterTimes {
     this.#options = { order: order ?? inferred, zone, spell }
   }
 
+  get hasDeadlines(): boolean {
+    return this.#worksheet !== undefined || this.#columns.has('extension') || this.#columns.has('due')
+  }
+
   /** Throws if the instructor's own `extension` cell is invalid. All other problems go into {@link problems}. */
   read(row: TableRow, id: string): Times {
     const extension = this.#extensionOf(row, id)

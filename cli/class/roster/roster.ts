@@ -36,6 +36,8 @@ export interface Roster {
    * Whether the timestamps without a time zone come from a platform, in which case we can't assume that they're in UTC.
    */
   readonly lacksZone: boolean
+  /** Whether it would show an extension, so that a row without one means that the student has none. */
+  readonly hasDeadlines?: boolean
   /** Set if the roster is a gradebook export that the platform can import again with our grades filled in. */
   readonly sheet: ImportSheet | undefined
 }
@@ -130,6 +132,7 @@ class RosterParser {
       timeProblems,
       withoutZone,
       lacksZone: !usesOurTimeColumn && students.some(({ handedIn }) => handedIn !== undefined) && withoutZone > 0,
+      hasDeadlines: this.#times.hasDeadlines,
       sheet: importSheetOf(this.#table, rowsById, this.#labColumns, this.#otherGrades),
     }
   }

@@ -33,6 +33,16 @@ const zoneSuffix = new RegExp(
   'i',
 )
 
+/** Whether `Intl` knows an IANA name. */
+export function isTimeZone(zone: string): boolean {
+  try {
+    new Intl.DateTimeFormat('en', { timeZone: zone })
+    return true
+  } catch {
+    return false
+  }
+}
+
 export interface ZonedText {
   /** The text before the zone. */
   readonly rest: string

@@ -15,6 +15,17 @@ export interface SubmissionTime extends Partial<TimeCell> {
   readonly inheritedAt?: number
   /** A time in its files that turned out to be a later upload's, or that the instructor overruled. */
   readonly rejectedAt?: number
+  /** Set by `--set-time`: whether the files still had the upload then. */
+  readonly setWhile?: 'listed' | 'gone'
+}
+
+/** What we note when we first read an upload. It never changes. */
+export interface Receipt {
+  readonly id: string
+  /** The time of that run, in ms since 1970. */
+  readonly readAt: number
+  /** The ID that release 11 would have printed. */
+  readonly legacyId: string
 }
 
 /** "Which uploads count" in docs/gradebooks.md explains each of these. */
@@ -81,6 +92,9 @@ export interface LabSubmission {
   readonly returnTo?: string | undefined
   /** The path of the download that it came from. */
   readonly download?: string | undefined
+  /** That download's position in its assignment. */
+  readonly downloadIndex?: number
+  readonly receipt?: Receipt | undefined
   /** A short hash of the submission's code for each lab that was read from that download. */
   readonly upload?: { readonly [lab: string]: string }
   /** Set if it comes from the database, because none of the run's downloads has it. */

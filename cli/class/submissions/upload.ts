@@ -55,6 +55,12 @@ export function isInDoubt(upload: LabSubmission): boolean {
   return timeOf(upload).latest !== undefined
 }
 
+/** Whether the instructor has set a version's time, and its code hasn't left the files since. */
+export function isConfirmed(version: LabSubmission): boolean {
+  const { setWhile } = timeOf(version)
+  return setWhile === 'gone' || (setWhile === 'listed' && !version.isOverwritten)
+}
+
 /** Compares given times. A cell that hasn't changed is the same time, even if the class's time zone has. */
 export function haveSameTime(a: LabSubmission, b: LabSubmission): boolean {
   if (!hasGivenTime(a) || !hasGivenTime(b)) return false

@@ -5,7 +5,7 @@ import { contentHash, isGradable, workKey, type LabSubmission, type SubmittedFil
 import { fileDateToleranceMs } from './upload.ts'
 
 /** Why a version stays the newest, even though a later download has the same submission. */
-export type KeepReason = 'absent' | 'unclear' | 'unusable' | 'older' | 'untimed'
+type KeepReason = 'absent' | 'unclear' | 'unusable' | 'older' | 'untimed'
 
 /**
  * Returns each submission's newest version of each lab, and the others under names of their own. An untimed upload

@@ -26,6 +26,21 @@ export interface LabAssignment extends AssignmentBase {
   readonly missingRows?: readonly Student[]
   /** Set if --labs leaves it out. We keep it so that it has its own deadline again if it returns. */
   readonly isOmitted?: boolean
+  /** Whether the last run read a download of its own. Absent in earlier releases. */
+  readonly hasDownload?: boolean
+  /** Absent if its rosters agree. */
+  readonly disputedExtensions?: readonly DisputedExtension[]
+}
+
+/** An extension that one of an assignment's rosters has, but another doesn't. */
+export interface DisputedExtension {
+  /** The student's ID. */
+  readonly student: string
+  /** The two rosters' paths in the class file. */
+  readonly grantedIn: string
+  readonly missingFrom: string
+  /** The deadline in the second one, in ms since 1970. */
+  readonly deadline: number
 }
 
 /** A whole class. Its `settings` list the labs and submissions of all its assignments. */

@@ -5,7 +5,7 @@ import { emptyHistory } from '../history/history.ts'
 import { withOurColumns } from '../history/platform-grades.ts'
 import { updateUploads } from '../history/update-uploads.ts'
 import { codeKey, uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
-import { arrangeVersions, reasonToKeep, type KeepReason } from '../submissions/versions.ts'
+import { arrangeVersions, reasonToKeep } from '../submissions/versions.ts'
 import { labAssignments, type LabAssignment, type StoredTerm } from './assignment.ts'
 import type { Declaration, DeclaredLabs } from './declaration.ts'
 
@@ -17,7 +17,8 @@ export interface BuiltTerm extends StoredTerm, StudentMoves {
 export interface KeptWork {
   readonly submission: string
   readonly lab: string
-  readonly reason: KeepReason
+  /** Whether the download has no file for it, other code, or files that we can't choose from. */
+  readonly reason: 'absent' | 'replaced' | 'unclear'
 }
 
 /** Builds the term from its declaration. Of the stored class, it uses only the work and the students' records. */
@@ -44,6 +45,19 @@ export function buildTerm(declaration: Declaration): BuiltTerm {
     history: { ...history, students, formerStudents },
     kept: parts.flatMap(({ kept }) => kept),
   }
+}
+
+/** Rebuilds the lab assignments from the uploads in the last run's files, with the times that those files gave them. */
+export function withoutHistory(term: StoredTerm): StoredTerm {
+  const listed = term.uploads
+    .filter(({ isArchived }) => !isArchived)
+    .map((upload) => ({ ...upload, firstSubmitted: upload.shownTime ?? upload.firstSubmitted }))
+    .sort((a, b) => (a.downloadIndex ?? 0) - (b.downloadIndex ?? 0))
+  const assignments = term.assignments.map((each) =>
+    each.kind === 'labs' ? { ...each, downloads: [listed.filter(({ lab }) => each.labs.includes(lab))] } : each,
+  )
+  const fresh = buildTerm({ earlier: undefined, settings: term.settings, assignments, remarks: [] })
+  return { ...fresh, manualGrades: term.manualGrades, history: term.history }
 }
 
 /** Lists the labs and submissions that count in any assignment. */
@@ -75,11 +89,12 @@ function buildLabs(
   const work = withLastDigests(arrangeVersions(versions), earlier?.labSubmissions.filter(isOwn) ?? [])
   const counted = work.filter(({ submission, lab }) => labs.includes(lab) && index.submissions.includes(submission))
   const ownSheet = sheet && { sheet: withOurColumns(sheet, labs, earlier?.history ?? emptyHistory) }
+  const hasDownload = downloads.length > 0 && !isResubmission
   return {
-    assignment: { ...assignment, settings: { ...assignment.settings, ...index, ...ownSheet } },
+    assignment: { ...assignment, hasDownload, settings: { ...assignment.settings, ...index, ...ownSheet } },
     uploads,
     work,
-    kept: downloads.length === 0 || isResubmission ? [] : findKeptWork(counted, listed),
+    kept: isResubmission ? [] : findKeptWork(counted, listed),
   }
 }
 
@@ -101,7 +116,7 @@ function findKeptWork(counted: readonly LabSubmission[], listed: readonly LabSub
     if (reason === 'unclear') return [{ submission, lab, reason }]
     const own = byOwner.get(owners?.[0]?.id ?? submission)?.filter((each) => each.lab === lab) ?? []
     if (!isArchived || missing !== undefined || own.some((each) => codeKey(each) === codeKey(work))) return []
-    const isUnreadable = own.some((each) => each.missing === 'unclear')
-    return [{ submission, lab, reason: reason ?? (isUnreadable ? 'unusable' : 'absent') }]
+    const hasFile = own.some((each) => each.missing !== 'absent')
+    return [{ submission: uploadName(work), lab, reason: hasFile ? 'replaced' : 'absent' }]
   })
 }

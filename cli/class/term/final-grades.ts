@@ -3,9 +3,13 @@ import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
 import type { Review } from '../grades/reviews.ts'
 import type { GradeRow, LabGrade, ManualGrade } from '../grades/student-grade.ts'
 import type { StudentHistory } from '../history/history.ts'
+import { listUploadRows, type UploadRow } from '../history/upload-rows.ts'
 import type { PlatformExport, UncountedEntry } from '../outputs/platform-export.ts'
 import { scoredAssignments, type Assignment, type StoredTerm } from './assignment.ts'
-import { combineGrades, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
+import { compareExtensions } from './disputed-extensions.ts'
+import { compareWithFiles } from './files-alone.ts'
+import { withFindings } from './grade-differences.ts'
+import { codeReportFinder, combineGrades, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
 import { gradeScored, type GradedScores } from './scored-grades.ts'
 import type { SettleGrade } from './spend-late-days.ts'
 import type { AssignmentGrade, TermResults } from './term-results.ts'
@@ -32,11 +36,12 @@ export interface FinalGrades {
   readonly rows: readonly GradeRow[]
   /** By student ID. */
   readonly timeReviews?: ReadonlyMap<string, StudentHistory['timeReviews']>
+  readonly uploadRows?: readonly UploadRow[]
 }
 
 /** Computes every grade that the outputs show, and lists those that the instructor should review. */
 export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], platform: PlatformExport): FinalGrades {
-  const final = exportGrades(stored, report, platform)
+  const final = exportGrades(stored, report, platform, gradeAndCompare)
   const automatic = gradeTerm({ ...stored, manualGrades: [] }, report)
   const previous = new Map(stored.history.students)
   const reviews = mergeReviews([
@@ -55,7 +60,20 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
     final.grades.all.map((row) => [row.student.id, trackTimeReviews(row, relevant, previous.get(row.student.id))]),
   )
   const listed = relevant.filter(({ student, timeKey }) => !timeKey || timeReviews.get(student.id)?.[timeKey])
-  return { ...final, timeReviews, grades: { ...final.grades, reviews: listed } }
+  const earlierReviews = relevant.filter((each) => !listed.includes(each))
+  const reportOn = codeReportFinder(stored, report)
+  const uploadRows = final.assignments.flatMap((each) => listUploadRows(stored, each, reportOn))
+  return { ...final, timeReviews, uploadRows, grades: { ...final.grades, reviews: listed, earlierReviews } }
+}
+
+/** Like {@link gradeAssignments}, but also says which grades another reading of the instructor's files would change. */
+function gradeAndCompare(term: StoredTerm, report: GradeInputs['report'], settle?: SettleGrade): GradedAssignment[] {
+  const graded = gradeAssignments(term, report, settle)
+  const findings = [
+    ...compareWithFiles(term, graded, report, settle),
+    ...compareExtensions(term, graded, (other) => gradeAssignments(other, report, settle)),
+  ]
+  return graded.map((each) => withFindings(each, findings))
 }
 
 function gradeAllScored(term: StoredTerm): GradedScores[] {
@@ -65,7 +83,12 @@ function gradeAllScored(term: StoredTerm): GradedScores[] {
 }
 
 /** Exams and imported grades go to the platform first, because an edit there can change the best use of late days. */
-export function exportGrades(term: StoredTerm, report: GradeInputs['report'], platform: PlatformExport): FinalGrades {
+export function exportGrades(
+  term: StoredTerm,
+  report: GradeInputs['report'],
+  platform: PlatformExport,
+  gradeLabs = gradeAssignments,
+): FinalGrades {
   const edited = new Map<Assignment, Assignment>(
     gradeAllScored(term).map((each) => [
       each.assignment,
@@ -73,7 +96,7 @@ export function exportGrades(term: StoredTerm, report: GradeInputs['report'], pl
     ]),
   )
   const withEdits = { ...term, assignments: term.assignments.map((each) => edited.get(each) ?? each) }
-  const final = gradeTerm(withEdits, report, platform)
+  const final = gradeTerm(withEdits, report, platform, gradeLabs)
   if (final.term.hasTermGrade) platform.addTerm(term.settings.sheet, final.term, term.history.letterScales)
   return { ...final, scored: gradeAllScored(withEdits) }
 }
@@ -98,10 +121,11 @@ function gradeTerm(
   stored: StoredTerm,
   report: GradeInputs['report'],
   platform?: PlatformExport,
+  gradeLabs = gradeAssignments,
 ): Omit<FinalGrades, 'scored'> {
   const settle: SettleGrade = ({ settings }, grade) => platform?.preview(settings.sheet, grade) ?? grade
   const { hasTermGrade } = stored.settings
-  const assignments = gradeAssignments(stored, report, settle).map(({ assignment, grades }) => {
+  const assignments = gradeLabs(stored, report, settle).map(({ assignment, grades }) => {
     const sheet = hasTermGrade ? assignment.settings.sheet : undefined
     return { assignment, grades: platform?.add(sheet, grades, assignment.name, assignment.excused) ?? grades }
   })

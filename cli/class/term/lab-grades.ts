@@ -6,7 +6,7 @@ import { listUnidentified } from '../grades/pending-grades.ts'
 import { meanPenalty, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { listStudents, type Student } from '../roster/student.ts'
-import { uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
+import { codeKey, uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
 import { activeAssignments, type AssignmentSettings, type LabAssignment, type StoredTerm } from './assignment.ts'
 import { spendLateDays, type SettleGrade } from './spend-late-days.ts'
 import { noRules } from './term-rules.ts'
@@ -39,6 +39,19 @@ export function reportFinder({ labSubmissions }: StoredTerm, cache: ResultCache)
     const digest = digests.get(workKey({ submission, lab }))
     if (!reports.has(digest)) reports.set(digest, cache.result(digest))
     return reports.get(digest)
+  }
+}
+
+/** Returns a function that finds the report on any upload's code. It prefers its own, because seeds can be personal. */
+export function codeReportFinder(
+  term: StoredTerm,
+  report: GradeInputs['report'],
+): (upload: LabSubmission) => LabReport | undefined {
+  const byCode = Map.groupBy(countedLabSubmissions(term), codeKey)
+  return (upload) => {
+    const copies = byCode.get(codeKey(upload)) ?? []
+    const graded = copies.find((each) => uploadName(each) === uploadName(upload)) ?? copies[0]
+    return graded && report(graded.submission, graded.lab)
   }
 }
 

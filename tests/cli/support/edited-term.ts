@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expectedGrades } from './expected-grades.ts'
+import { checkCodeSlip, checkFilesAlone } from './files-alone.ts'
 import { followAdvice, readEntries } from './follow-advice.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 import { letterScales } from './random-term.ts'
@@ -46,9 +47,17 @@ export async function checkTerm(term): Promise<void> {
       )
       assert(!readFileSync(directory.at(directory.names.results, 'class.sqlite'), 'latin1').includes(tmpdir()))
     }
+    await checkCodeSlip({ model, directory }, term.codeSlip)
   } catch (cause) {
     throw new Error([...model.story, cause.message].join('\n'), { cause })
   }
+}
+
+/** Makes the term's slip with code in its first run, so that the wrong code gets the students' times. */
+export function checkFirstRun(term): Promise<void> {
+  const model = new TermModel({ ...term, hasOnlyLabs: true })
+  const directory = new ClassDirectory(createTempDir(), model, term.platform === 'canvas' ? new Canvas() : undefined)
+  return checkCodeSlip({ model, directory }, term.codeSlip)
 }
 
 /** No single rename or move may raise a question. */
@@ -88,6 +97,7 @@ async function gradeUntilSettled(run, maxSteps: number, postpones = false): Prom
       assert(isFair, `Needless question about ${model.nameInStory(student)}:\n${output}`)
     }
     assert(exitCode === (questions.length > 0 && !model.needsAnyway ? 1 : 0), `Wrong exit code:\n${output}`)
+    await checkFilesAlone(run, output)
     const postponed = postpones ? questions : []
     const due = entries.filter((each) => !postponed.includes(each) && !model.hasSlip(each.student, [each.assignment]))
     options = followAdvice(run, due)

@@ -1,6 +1,6 @@
 /** An instructor who reads what Peerlab says about submission times, looks up the truth, and does as it advises. */
 import assert from 'node:assert/strict'
-import { uploadId } from '../../../cli/class/grades/lab-code.ts'
+import { uploadId } from '../../../cli/class/history/upload-ids.ts'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
 import { dateOf, hourOf } from './term-directory.ts'
 
@@ -9,7 +9,9 @@ export function readEntries(model, output: string) {
   const entries = output.matchAll(/^ {2}\S.* \((\d+)\), (.*)\n((?: {4}.*\n)+)/gm)
   return Array.from(entries, ([, id, status, text]) => ({
     student: model.students.findIndex((each) => each.id === id),
-    assignment: model.listed.find(({ work }) => work?.labs.some((lab) => `${status} ${text}`.includes(lab))),
+    assignment: model.listed.find(({ work }) =>
+      work?.labs.some((lab) => (status.includes(':') ? status : text).includes(lab)),
+    ),
     isQuestion: status === 'no grade yet' || /its time (?:is|was)/.test(text),
     text,
   }))
@@ -27,7 +29,7 @@ export function followAdvice({ model, directory }, entries) {
   )
   const { uploads = [] } = named.length > 0 ? readStoredClass(directory.at(directory.names.results)) : {}
   const options = { setTime: new Set(), resetTimes: new Set() }
-  for (const [{ assignment }, advice, id] of named) {
+  for (const [{ assignment, text }, advice, id] of named) {
     // The database stands in for the instructor's eyes, by telling us which code an ID is about.
     const upload = uploads.find((each) => uploadId(each) === id)
     assert(upload, `No upload has the ID in: ${advice}`)
@@ -39,7 +41,7 @@ export function followAdvice({ model, directory }, entries) {
     if (!isQuestion && hourOf(upload.firstSubmitted.at) === trueHour) continue
     // An edit to the files changes the IDs, so it gets a run of its own.
     if (advice.includes('update the time') && model.updateTimes(assignment, owner)) return {}
-    const [, inFiles, reset] = /files say (.*)\n.*--reset-times (\S+)/.exec(advice) ?? []
+    const [, inFiles, reset] = /files say (.*)\n.*\n.*--reset-times (\S+)/.exec(text) ?? []
     if (hourOf(Date.parse(inFiles)) === trueHour) options.resetTimes.add(reset)
     else options.setTime.add(`${id}=${dateOf(trueHour).toISOString()}`)
   }

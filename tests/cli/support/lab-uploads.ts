@@ -117,6 +117,24 @@ export class LabUploads {
     return `slip in ${download.path}: ${kind}, giving hours ${[0, 1, 2].map((each) => download.timeOf(each)).join()}`
   }
 
+  /** Puts the wrong code in the newest download, under the right names and times. Returns what undoes that. */
+  mixUpCode({ kind, student }): (() => void) | undefined {
+    const download = this.listed.at(-1)
+    const { rows = [] } = download ?? {}
+    const next = (student + 1) % 3
+    if (!rows[student] || !rows[next]) return undefined
+    const finished = Object.fromEntries(this.labs.map((lab) => [lab, { version: 'finished', passed: 6 }]))
+    const wrongCode = {
+      'later code': { [student]: finished },
+      "another student's code": { [student]: rows[next].upload.code },
+      'swapped code': { [student]: rows[next].upload.code, [next]: rows[student].upload.code },
+    }[kind]
+    download.rows = rows.map((row, i) =>
+      i in wrongCode ? this.#save({ ...row.upload, code: wrongCode[i] }, row, row.upload.hour + 1) : row,
+    )
+    return () => (download.rows = rows)
+  }
+
   putRight(): void {
     for (const download of this.downloads) Object.assign(download, { slips: {}, isOtherWeek: false })
   }

@@ -116,6 +116,12 @@ const randomTerm = fc.record({
   firstHour: fc.constantFrom(-96, -48, -24),
   firstUploads: fc.tuple(firstUploads, firstUploads),
   rounds: fc.array(fc.oneof({ weight: 9, arbitrary: round }, rerun), { minLength: 3, maxLength: 4 }),
+  /** It ends the term, because the model can't tell wrong code from a resubmission either. */
+  codeSlip: edit('slip', {
+    kind: fc.constantFrom('later code', "another student's code", 'swapped code'),
+    assignment: labs,
+    student,
+  }),
 })
 
 /** Returns each term after its number. A seed gives the same first terms for any count. */

@@ -67,6 +67,7 @@ export function gradeTerm(
   const labs = assignments.flatMap((each) => (each.kind === 'labs' ? each.settings.labs : []))
   const stored: StoredTerm = {
     assignments: assignments.map((each) => (each.kind === 'labs' ? withSubmissions(each, submitted) : each)),
+    uploads: [],
     labSubmissions: submitted,
     manualGrades: [],
     history: emptyHistory,

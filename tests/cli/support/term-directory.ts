@@ -1,6 +1,6 @@
 /** Writes a random term's files, runs Peerlab on them, and reads the results. */
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync, renameSync, rmSync, utimesSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
@@ -109,13 +109,13 @@ export class ClassDirectory {
   }
 
   /** Writes the files, and grades them with a fake grader. */
-  async grade(
-    steps: string[] = [],
-    asked: string[] = [],
-    options = {},
-  ): Promise<{ exitCode: number; output: string; hasStopped?: true }> {
+  grade(steps: string[] = [], asked: string[] = [], options = {}) {
     if (steps.includes('update the files')) this.#model.updateReferences()
     this.#writeFiles(steps, asked)
+    return this.#run(options)
+  }
+
+  async #run(options): Promise<{ exitCode: number; output: string; hasStopped?: true }> {
     const { context, said } = captureOutput()
     try {
       const plan = await planGrading({ submissions: this.at(this.names['class file']), jobs: '1', ...options }, now)
@@ -130,6 +130,17 @@ export class ClassDirectory {
     } finally {
       process.exitCode = undefined
     }
+  }
+
+  /** Grades the last run's files into a directory that has only the exam sheets. Returns its gradebook, if any. */
+  async gradeAlone(): Promise<Record<string, string>[] | undefined> {
+    const out = this.at('alone')
+    const sheets = this.at(this.names.results, 'frozen-sheets')
+    rmSync(out, { recursive: true, force: true })
+    if (existsSync(sheets)) cpSync(sheets, join(out, 'frozen-sheets'), { recursive: true })
+    // Without the history, our own exports would look like edits on the platform.
+    const { hasStopped } = await this.#run({ out, replaceGrades: true })
+    return hasStopped ? undefined : this.readCsv('../alone/gradebook.csv')
   }
 
   /** Returns the grade columns of each file to import, with their cells by the students' positions. */

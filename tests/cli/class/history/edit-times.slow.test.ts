@@ -1,8 +1,10 @@
 /** An instructor's slips with submission times, what Peerlab says about them, and the steps that undo them. */
-import { rmSync, utimesSync } from 'node:fs'
+import { cpSync, rmSync, utimesSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { withdraw } from '../../../../cli/class/withdraw.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
+import { pageText } from '../../support/page-text.ts'
 
 const onTime = '2026-11-09 10:00'
 const late = '2026-11-13 10:00'
@@ -12,10 +14,16 @@ const worksheet = (time: string, cell = '', participant = 502): string =>
   'Identifier,Full name,Email address,Status,Grade,Last modified (submission),Last modified (grade),handed_in\n' +
   `Participant ${participant},Ann Ash,ann@example.org,Submitted for grading,,${time},-,${cell}`
 const printedTime = ({ output }): string => /--set-time (\S+)/.exec(output)[1]
+const reasonsIn = ({ output }): string[] => output.match(/(?<=^ {4})\S.*/gm) ?? []
 
 /** Ann's code earns 25 points on time, and 17.5 when it's three days late. */
 class Week {
   readonly runs = new ClassRuns('id,name,email\n1001,Ann Ash,ann@example.org')
+  readonly #fields: object
+
+  constructor(fields = {}) {
+    this.#fields = fields
+  }
 
   download(path: string, tasks = 'deliver spread'): this {
     rmSync(this.runs.path('in'), { recursive: true, force: true })
@@ -25,7 +33,7 @@ class Week {
 
   async grade(times: string, options = {}, others = {}) {
     writeFiles(this.runs.path(''), { 'times.csv': times })
-    const week = { labs: ['03-gossip'], due: '2026-11-10', submissions: 'in', roster: 'times.csv' }
+    const week = { labs: ['03-gossip'], due: '2026-11-10', submissions: 'in', roster: 'times.csv', ...this.#fields }
     const file = { roster: 'roster.csv', timeZone: 'UTC', late: { rate: '10%/day' }, assignments: { week, ...others } }
     const result = await this.runs.gradeFile(JSON.stringify(file), options)
     const [score, remarks] = ['score', 'remarks'].map((name) => this.runs.column('week/gradebook.csv', name)[0])
@@ -41,7 +49,7 @@ it.each(['week', '03-gossip:Ann Ash'])(
     expect(await week.grade(worksheet(late))).toEqual({
       exitCode: 0,
       score: '25',
-      remarks: `03-gossip: the code counts as submitted at ${onTime} UTC, as recorded earlier, but the latest files say ${late} UTC`,
+      remarks: `03-gossip: earlier work counts, as submitted at ${onTime} UTC, but the latest files alone would give 17.5 points`,
       output: expect.stringContaining('grade again with --reset-times 03-gossip:1001'),
     })
     expect((await week.grade(worksheet(late), { resetTimes })).output).toContain('the grade went down from 25')
@@ -51,6 +59,68 @@ it.each(['week', '03-gossip:Ann Ash'])(
     })
   },
 )
+
+it.each(['none', { rate: '10%/day' }])('reports replaced code until it is withdrawn, with late: %j', async (rule) => {
+  const week = new Week({ late: rule })
+  await week.download('1001/gossip.ts').grade(typed(onTime))
+  const result = await week.download('1001/gossip.ts', 'deliver').grade(typed(onTime))
+  expect([result.exitCode, result.score, ...reasonsIn(result)]).toEqual([
+    0,
+    '25',
+    "today's files alone would give 10 points instead of 25",
+    `"1001" is stored as submitted at ${onTime} UTC, but the files don't have that code`,
+    `to correct or confirm that time, grade again with --set-time ${printedTime(result)}`,
+    "to count only today's files, delete the student's stored uploads with this command, and grade again",
+    `npx peerlab class withdraw 1001 03-gossip --out "${week.runs.out}"`,
+  ])
+  await week.runs.run((context) => withdraw(context, { student: '1001', lab: '03-gossip', out: week.runs.out }))
+  expect(await week.grade(typed(onTime))).toMatchObject({ score: '10', remarks: '' })
+})
+
+it.each(['726dd1ba', 'a2c67538'])(
+  "corrects and repeats a set time by the upload's ID, or release 11's (%s)",
+  async (id) => {
+    const week = new Week()
+    await week.download('1001/gossip.ts', 'deliver once').grade(typed(onTime))
+    await week.download('1001/gossip.ts').grade(typed(late))
+    const results = []
+    for (const time of ['2026-11-19 10:00', onTime, onTime])
+      results.push(await week.grade(typed(late), { setTime: `${id}=${time}` }))
+    expect(
+      results.map((each) => [each.score, / It [^.]*/.exec(each.output)[0], ...reasonsIn(each).slice(0, 1)]),
+    ).toEqual([
+      ['17.5', ` It was ${onTime} UTC`, 'the grade went down from 20'],
+      ['20', ' It was 2026-11-19 10:00 UTC'],
+      ['20', ' It already had that time'],
+    ])
+    expect(pageText(week.runs.read('index.html')).match(/^.* UTC from .*/gm)).toMatchInlineSnapshot(`
+      [
+        "Ann Ash (1001) | 726dd1ba | 2026-11-09 10:00 UTC from --set-time | 20 | no read from in | yes",
+        "Ann Ash (1001) | bf8f5fec | 2026-11-13 10:00 UTC from the roster | 17.5 25 if on time | yes read from in | no",
+      ]
+    `)
+  },
+)
+
+it('reports a time that is later than the run that read the file, even after that time has passed', async () => {
+  const week = new Week().download('1001/gossip.ts')
+  const results = [await week.grade(typed(late), { asOf: '2026-11-11' }), await week.grade(typed(late))]
+  const reason = `"1001" counts as submitted at ${late} UTC, but Peerlab had read it by 2026-11-11 23:59 UTC`
+  expect(results.map((each) => reasonsIn(each)[0])).toEqual([reason, reason])
+})
+
+it.each([
+  [`id,handed_in,extension\n1001,${late},`, {}, true],
+  [`id,handed_in,extension\n1001,${late},`, { 1001: '3 days' }, false],
+  [typed(late), {}, false],
+])('compares an extension with the later roster %j, given the extensions %j', async (times, extensions, isListed) => {
+  const week = new Week({ submissions: ['first', 'in'], roster: ['first.csv', 'times.csv'], extensions })
+  cpSync(week.download('1001/gossip.ts').runs.path('in'), week.runs.path('first'), { recursive: true })
+  writeFiles(week.runs.path(''), { 'first.csv': `id,handed_in,extension\n1001,${late},5 days` })
+  const reason =
+    'the extension in first.csv counts, but the earlier deadline in times.csv would give 17.5 points instead of 25'
+  expect(reasonsIn(await week.grade(times))[0]).toBe(isListed ? reason : undefined)
+})
 
 it('keeps the time of an overwritten version in a reset', async () => {
   const week = new Week()
@@ -89,7 +159,7 @@ it('keeps a time on the review list when other grades are imported', async () =>
   for (const time of [onTime, late]) await week.grade(worksheet(time))
   writeFiles(week.runs.path(''), { 'talk.csv': 'id,grade\n1001,7' })
   const { output } = await week.grade(worksheet(late), {}, { talk: { grades: 'talk.csv', outOf: 10 } })
-  expect(output).toContain('review 1 submission time')
+  expect(output).toContain('review 1 stored upload')
 })
 
 it('takes back a cleared time after its upload has left the download', async () => {

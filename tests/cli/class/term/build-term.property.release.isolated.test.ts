@@ -27,7 +27,9 @@ vi.mock('../../../../cli/grading/lab/manifest.ts', async (importOriginal) => {
 await import('../../../../cli/grading/lab/manifest.ts')
 const { gradebookCsv } = await import('../../../../cli/class/outputs/gradebook.ts')
 const { termGradebookCsv } = await import('../../../../cli/class/outputs/term-gradebook.ts')
-const { checkTerm } = await import('../../support/edited-term.ts')
+const { checkFirstRun, checkTerm } = await import('../../support/edited-term.ts')
 
 // After a change to how a term is built, set PEERLAB_PROPERTY_RUNS=4 to try 1,000 terms. To replay one, add -t 'term 17$'.
 it.each(randomTerms(250))('gives the true grades, or advice that does, in term %i', (_, term) => checkTerm(term))
+
+it.each(randomTerms(250))('names those who keep a grade from wrong code in term %i', (_, term) => checkFirstRun(term))
