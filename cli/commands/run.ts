@@ -5,6 +5,7 @@ import { collect, ownLabHelp, scenarioArguments, setHelp } from './common.ts'
 
 export function runCommand(context: Context): Command {
   return new Command('run')
+    .suggestFor('sim', 'simulate', 'replay', 'demo')
     .summary('Run a simulation in the terminal, or replay one from a link')
     .description(`Run a simulation and print a summary. Simulations are deterministic, so the same seed and parameters
       always produce the same result.`)

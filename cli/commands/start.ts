@@ -5,7 +5,7 @@ import { moduleHelp, noOpenHelp, planHelp, portHelp } from './common.ts'
 
 export function startCommand(context: Context): Command {
   return new Command('start')
-    .suggestFor('slides', 'deck', 'book', 'present', 'serve')
+    .suggestFor('slides', 'deck', 'decks', 'book', 'present', 'serve')
     .summary('Open the slides and the book, to study or to present')
     .description(`Open the start page, which leads to the lecture, the decks, the book, and the labs. If you name a module
       or a plan, its slides open instead. Everything runs on this machine and works offline.

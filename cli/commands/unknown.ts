@@ -32,6 +32,8 @@ export function explainUnknownCommand(error: UnknownCommandError, program: Comma
   if (similar.length > 0) return suggest(similar)
   const mayBeLab = group.name() === 'lab' || (group === program && /^\d/.test(word))
   const labs = mayBeLab ? matchLabs(readPackagedManifests(), word) : []
+  const [misplaced] = find((each) => each.name() === args[0])
+  if (labs.length > 0 && misplaced) return withFix(...describe(misplaced, [word, ...args.slice(1)]))
   return withFix(...labs.map(({ id }) => `To work on ${id}, run: npx peerlab lab watch ${id}`))
 }
 

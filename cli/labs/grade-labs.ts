@@ -202,7 +202,7 @@ function requireDirectory(submission: string): string {
   if (!existsSync(folder))
     throw new UsageError(
       `The directory ${folder} doesn't exist.`,
-      "Set --submission to the directory that contains the lab's files.",
+      "Set --submission to the directory that contains the lab's files, as in --submission solutions.",
     )
   if (!statSync(folder).isDirectory()) {
     throw new UsageError(
