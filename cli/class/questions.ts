@@ -45,7 +45,7 @@ export function printOpenQuestions(output: Output, grades: ClassGrades, term: Qu
   const conflicts = scoredAssignments(term)
     .filter(({ kind }) => kind === 'imported')
     .flatMap(({ name, conflicts: own = [] }) => own.map(({ message }) => `${name}: ${message}`))
-  const questions = [...skippable, ...renameQuestions(term), ...scaleQuestions(term, folder), ...conflicts]
+  const questions = [...skippable, ...renameQuestions(term, folder), ...scaleQuestions(term, folder), ...conflicts]
   for (const line of questions) output.line(line)
   if (questions.length > 0) process.exitCode ??= exitCodes.checksFailed
 }
@@ -79,9 +79,9 @@ function timeLines({ reviews, earlierReviews = [] }: ClassGrades, folder: string
   const earlier = names === '' ? [] : [`Listed for review earlier, and unchanged (see index.html): ${names}.`]
   if (times.length === 0) return earlier
   return [
-    `Peerlab needs you to review ${formatCount(times.length, 'stored uploads')}:`,
+    `Peerlab needs you to review ${formatCount(times.length, 'grades')} that may be wrong:`,
     ...listLines(times.map((review) => itemLines(describeReview(review, folder)))),
-    timeAdvice,
+    `A grade stands unless you change it. "Stored uploads" in index.html lists every upload. ${timeAdvice}`,
     ...earlier,
   ]
 }

@@ -5,6 +5,7 @@ import { UsageError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { findStudent } from '../edit-class.ts'
 import type { GradingRequest } from '../grade-options.ts'
+import { formatDuration } from '../grades/lateness.ts'
 import { findOwnership } from '../grades/ownership.ts'
 import { parseDateOption } from '../parse-options.ts'
 import { parsePrintedTime } from '../roster/printed-time.ts'
@@ -140,8 +141,9 @@ function describeSetTime(upload: LabSubmission, at: number, zone: string | undef
   const action = `Setting the time of ${listNames([upload])} (${upload.lab}) to ${describeTime(at, zone)}.`
   const { at: before } = timeOf(upload)
   if (before === null) return `${action} It had none.`
-  if (isSameMinute(at, before)) return `${action} It already had that time.`
-  return `${action} It was ${describeTime(before, zone)}. To go back, use ${setTimeOption(upload, before, zone)}`
+  if (isSameMinute(at, before)) return `${action} It had that time, which is now confirmed.`
+  const distance = `${formatDuration(Math.abs(at - before))} ${before < at ? 'earlier' : 'later'}`
+  return `${action} It was ${describeTime(before, zone)}, ${distance}. To go back, use ${setTimeOption(upload, before, zone)}`
 }
 
 function setTime(upload: LabSubmission, at: number, own: readonly LabSubmission[]): LabSubmission {

@@ -1,17 +1,18 @@
 import { safeLine } from '../../../shared/safe-text.ts'
+import { formatArgument } from '../../shared/format.ts'
 import { displayName, type Identity, type Student } from '../roster/student.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import { countedLabSubmissions } from '../term/lab-grades.ts'
 import type { ScoredAssignment } from '../term/scored-assignment.ts'
 
 /** Returns lines that ask about each student, assignment, and upload that could be either renamed or new. */
-export function renameQuestions(term: StoredTerm): string[] {
+export function renameQuestions(term: StoredTerm, out: string): string[] {
   const roster = term.settings.roster ?? []
   const assignments = scoredAssignments(term).flatMap(assignmentQuestion)
-  return [...studentQuestions(roster), ...holdQuestions(roster), ...assignments, ...swapQuestions(term)]
+  return [...studentQuestions(roster), ...holdQuestions(roster), ...assignments, ...swapQuestions(term, out)]
 }
 
-function swapQuestions(term: StoredTerm): string[] {
+function swapQuestions(term: StoredTerm, out: string): string[] {
   const disputed = countedLabSubmissions(term).filter(({ state }) => state === 'disputed')
   const items = disputed.flatMap(({ lab, owners = [] }) =>
     owners.map((each) => `  ${lab}: ${safeLine(displayName(each), 150)}`),
@@ -20,7 +21,7 @@ function swapQuestions(term: StoredTerm): string[] {
   return [
     "These students' uploads now have each other's earlier code, so they and their groups have no grades:",
     ...new Set(items),
-    'If the earlier uploads were misnamed, run "npx peerlab class withdraw <student> <lab>" for each one, and grade again.',
+    `If the earlier uploads were misnamed, run this for each one, and grade again: npx peerlab class withdraw <student> <lab> --out ${formatArgument(out)}`,
     'If they resubmitted, put the name of each one\'s upload in the roster\'s "submission" column, and the best version counts.',
   ]
 }

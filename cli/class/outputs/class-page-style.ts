@@ -4,6 +4,7 @@ import { pageStyle } from '../../shared/page-style.ts'
 export const classPageStyle = `${pageStyle}
 .answer { padding-left: 14px; white-space: nowrap; }
 .uploads td { white-space: normal; }
+.review div div + div { margin-top: 4px; }
 @media screen and (max-width: 720px) {
   .wide table.grades { min-width: 0; font-size: 14px; }
   .grades td:first-child { min-width: 110px; white-space: normal; }
@@ -17,6 +18,7 @@ export const classPageStyle = `${pageStyle}
   .answers td:empty { display: none; }
   .answers td[data-label]::before { color: var(--soft); content: attr(data-label) ' '; }
   .answers td[data-label] { text-align: left; }
+  .history td:nth-child(3) { grid-column: 1 / 4; }
   .uploads td:first-child { grid-row: span 3; }
   .uploads td + td { grid-column: 2 / 4; }
   .histogram { margin: 8px 0; overflow: visible; }

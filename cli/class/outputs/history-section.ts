@@ -12,11 +12,11 @@ import { tablePanel } from './html-page.ts'
 import { collapsed } from './lab-section.ts'
 
 const exclusions: { readonly [state in UploadState]?: string } = {
-  unlisted: 'its download isn’t listed',
-  moved: 'now another student’s',
+  unlisted: 'unlisted download',
+  moved: 'moved to another student',
   replaced: 'replaced',
-  untimed: 'needs its own time',
-  disputed: 'its owner is in question',
+  untimed: 'untimed: it came with another upload’s time',
+  disputed: 'disputed: withdraw it if it’s another student’s',
 }
 
 export function historySection(rows: readonly UploadRow[], timeZone: string | undefined): Markup | null {
@@ -26,6 +26,7 @@ export function historySection(rows: readonly UploadRow[], timeZone: string | un
     const table = tablePanel(
       headers,
       own.map((row) => renderRow(row, timeZone)),
+      'grades answers history',
     )
     const count = new Set(own.map(({ upload }) => upload)).size
     return collapsed(`${lab}: ${formatCount(count, 'uploads')}`, table)
@@ -48,17 +49,19 @@ function renderRow(row: UploadRow, timeZone: string | undefined): Markup {
   const name = upload.submission === student?.id ? undefined : upload.submission
   const absence = row.hasDownload ? 'no' : 'not read today'
   const exclusion = result === 'overridden' ? 'grade set by hand' : exclusions[upload.state ?? 'listed']
+  const download = upload.download && `${upload.isArchived ? 'was in' : 'in'} ${basename(upload.download)}`
   return html`<tr>
-    ${cell(student ? displayName(student) : 'Not in the roster', name)} ${cell(html`<code>${uploadId(upload)}</code>`)}
-    ${time.at === null ? cell('unknown') : cell(describeTime(time.at, timeZone), describeSource(time))}
-    ${cell(score === undefined ? ungraded : formatNumber(score), penalty)}
-    ${cell(upload.isArchived ? absence : 'yes', upload.download && `read from ${basename(upload.download)}`)}
-    ${cell(result === 'counted' ? html`<b>yes</b>` : 'no', exclusion)}
+    <td>${student ? displayName(student) : 'Not in the roster'} ${note(name)}</td>
+    <td><code>${uploadId(upload)}</code></td>
+    <td>${time.at === null ? 'unknown' : html`${describeTime(time.at, timeZone)} ${note(describeSource(time))}`}</td>
+    <td data-label="score">${score === undefined ? ungraded : formatNumber(score)} ${note(penalty)}</td>
+    <td data-label="in files">${upload.isArchived ? absence : 'yes'} ${note(download)}</td>
+    <td data-label="counts">${result === 'counted' ? html`<b>yes</b>` : 'no'} ${note(exclusion)}</td>
   </tr>`
 }
 
-function cell(content: string | Markup, note?: string): Markup {
-  return html`<td>${content} ${note && html`<small>${note}</small>`}</td>`
+function note(text: string | undefined): Markup | null {
+  return text ? html`<small>${text}</small>` : null
 }
 
 function describeSource({ from, isExported, setWhile }: SubmissionTime): string {

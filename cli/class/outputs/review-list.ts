@@ -19,7 +19,7 @@ export interface ReviewItem {
 }
 
 export const timeAdvice =
-  'An upload and its time stand unless you change them. "Stored uploads" in index.html lists them all. If a whole file of times was wrong, grade again with --reset-times <assignment>.'
+  'Put quotes around a TIME that has spaces. If a whole file of times was wrong, grade again with --reset-times <assignment>.'
 
 /** @param isAboutFiles whether a change to the download could raise one of the grades */
 export function reviewAdvice(isAboutFiles: boolean): string {
@@ -74,10 +74,12 @@ export function reviewSection({ all, reviews, earlierReviews = [] }: ClassGrades
           html`<div class="panel">${earlier}</div>`,
         )
   if (items.length === 0) return folded
-  const advice = reviewAdvice(ungraded.length > 0 || reviews.some(({ isAboutFiles }) => isAboutFiles))
+  const isAboutFiles = ungraded.length > 0 || reviews.some((each) => each.isAboutFiles)
+  const hasSetCommand = ungraded.length > 0 || reviews.some(({ timeKey }) => timeKey === undefined)
+  const advice = hasSetCommand ? reviewAdvice(isAboutFiles) : 'A grade stands unless you change it.'
   const hasTimes = reviews.some(({ timeKey }) => timeKey !== undefined)
   const finding = hasTimes
-    ? `These grades may be wrong. ${timeAdvice}`
+    ? html`These grades may be wrong, so check the <a href="#history">stored uploads</a>. ${timeAdvice}`
     : 'These students may have done better than their grades show.'
   return html`<h2 id="review">Grades to review (${items.length})</h2>
     <p class="soft">${finding} ${advice} Run the commands in Peerlab’s directory.</p>

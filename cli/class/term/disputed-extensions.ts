@@ -19,7 +19,7 @@ export function compareExtensions(
     const { lab } = actual.grade
     const reasons = [
       `the extension in ${dispute.grantedIn} counts, but the earlier deadline in ${dispute.missingFrom} would give ${describeScores(difference)}`,
-      `if the extension is wrong, change the student's row in ${dispute.grantedIn} to match, and grade again`,
+      "correct the student's row in the file that's out of date, and grade again",
     ]
     const timeKey = `extension ${lab} ${difference.other.grade.score}`
     return { student, lab, review: { student, lab, grade: actual.grade, reasons, isQuestion: false, timeKey } }

@@ -76,7 +76,7 @@ function toReview(difference: Difference, causes: readonly LabSubmission[], time
   const canReset = versions.length > 0 && versions.every((each) => !each.isOverwritten && !each.hasStaleFiles)
   const step = canReset
     ? `grade again with --reset-times ${shellQuote(`${lab}:${student.id}`)}`
-    : "delete the student's stored uploads with this command, and grade again"
+    : "as when you graded the wrong code, delete the student's stored uploads with this command, and grade again"
   const reasons = [
     `today's files alone would give ${describeScores(difference)}`,
     ...causes.filter((each) => versions.includes(each)).flatMap((each) => describeCause(each, timeZone)),
@@ -92,6 +92,6 @@ function describeCause(upload: LabSubmission, timeZone: string | undefined): str
   const inFiles = upload.isOverwritten ? "don't have that code" : `say ${describe(upload.shownTime?.at)}`
   return [
     `"${uploadName(upload)}" is stored as submitted at ${describe(timeOf(upload).at)}, but the files ${inFiles}`,
-    `to correct or confirm that time, grade again with ${setTimeOption(upload)}`,
+    `if that's the right code, you can correct or confirm its time: grade again with ${setTimeOption(upload)}`,
   ]
 }

@@ -1,8 +1,6 @@
 /** Compares a random term's grades with those of the same files in an empty results directory. */
 import assert from 'node:assert/strict'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
-import { withdraw } from '../../../cli/class/withdraw.ts'
-import { captureOutput } from './class.ts'
 import { readEntries } from './follow-advice.ts'
 
 /** Throws unless the last run has named each student whose grade differs. Returns those students. */
@@ -56,7 +54,7 @@ export async function checkCodeSlip(run, slip): Promise<void> {
     )
     const [, student, lab] = /^ +npx peerlab class withdraw (\S+) (\S+)/m.exec(output) ?? []
     if (student === undefined && resets.length === 0) return
-    if (student) withdraw(captureOutput().context, { student, lab, out: directory.at(directory.names.results) })
+    if (student) directory.withdraw(student, lab)
     options = resets.length > 0 ? { resetTimes: resets.join('\n') } : {}
     model.tell({ what: `== Grade after withdrawing ${student} ${lab}`, ...options })
   }

@@ -96,11 +96,15 @@ export class ClassDirectory {
     this.#model.tell({ assignment: i, student, what: `gets a manual grade of ${10 * tenths}%` })
   }
 
+  withdraw(student: string, lab: string): void {
+    withdraw(captureOutput().context, { student, lab, out: this.at(this.names.results) })
+  }
+
   /** Answers the questions about swapped uploads, and returns whether there were any. */
   withdrawSwapped(output: string): boolean {
     const [, lab, student] = /each other's earlier code.*\n +(\S+): .*\((\w+)\)/.exec(output) ?? []
     if (student === undefined) return false
-    withdraw(captureOutput().context, { student, lab, out: this.at(this.names.results) })
+    this.withdraw(student, lab)
     const { work } = this.#model.assignments.find((each) => each.work.labs.includes(lab))
     assert(work.hasSwapped, 'Peerlab asked about uploads that were never swapped.')
     // Withdrawn work takes its stored owner with it, so the files have to give it again.

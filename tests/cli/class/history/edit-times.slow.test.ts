@@ -69,8 +69,8 @@ it.each(['none', { rate: '10%/day' }])('reports replaced code until it is withdr
     '25',
     "today's files alone would give 10 points instead of 25",
     `"1001" is stored as submitted at ${onTime} UTC, but the files don't have that code`,
-    `to correct or confirm that time, grade again with --set-time ${printedTime(result)}`,
-    "to count only today's files, delete the student's stored uploads with this command, and grade again",
+    `if that's the right code, you can correct or confirm its time: grade again with --set-time ${printedTime(result)}`,
+    "to count only today's files, as when you graded the wrong code, delete the student's stored uploads with this command, and grade again",
     `npx peerlab class withdraw 1001 03-gossip --out "${week.runs.out}"`,
   ])
   await week.runs.run((context) => withdraw(context, { student: '1001', lab: '03-gossip', out: week.runs.out }))
@@ -89,14 +89,14 @@ it.each(['726dd1ba', 'a2c67538'])(
     expect(
       results.map((each) => [each.score, / It [^.]*/.exec(each.output)[0], ...reasonsIn(each).slice(0, 1)]),
     ).toEqual([
-      ['17.5', ` It was ${onTime} UTC`, 'the grade went down from 20'],
-      ['20', ' It was 2026-11-19 10:00 UTC'],
-      ['20', ' It already had that time'],
+      ['17.5', ` It was ${onTime} UTC, 10 days earlier`, 'the grade went down from 20'],
+      ['20', ' It was 2026-11-19 10:00 UTC, 10 days later'],
+      ['20', ' It had that time, which is now confirmed'],
     ])
     expect(pageText(week.runs.read('index.html')).match(/^.* UTC from .*/gm)).toMatchInlineSnapshot(`
       [
-        "Ann Ash (1001) | 726dd1ba | 2026-11-09 10:00 UTC from --set-time | 20 | no read from in | yes",
-        "Ann Ash (1001) | bf8f5fec | 2026-11-13 10:00 UTC from the roster | 17.5 25 if on time | yes read from in | no",
+        "Ann Ash (1001) | 726dd1ba | 2026-11-09 10:00 UTC from --set-time | 20 | no was in in | yes",
+        "Ann Ash (1001) | bf8f5fec | 2026-11-13 10:00 UTC from the roster | 17.5 25 if on time | yes in in | no",
       ]
     `)
   },
@@ -159,7 +159,7 @@ it('keeps a time on the review list when other grades are imported', async () =>
   for (const time of [onTime, late]) await week.grade(worksheet(time))
   writeFiles(week.runs.path(''), { 'talk.csv': 'id,grade\n1001,7' })
   const { output } = await week.grade(worksheet(late), {}, { talk: { grades: 'talk.csv', outOf: 10 } })
-  expect(output).toContain('review 1 stored upload')
+  expect(output).toContain('review 1 grade that may be wrong')
 })
 
 it('takes back a cleared time after its upload has left the download', async () => {
