@@ -41,15 +41,19 @@ function explain(difference: Difference, timeZone: string | undefined): Finding 
   const isEarlierWork = unconfirmed.length > 0 || actual.work.upload?.isOverwritten
   // With a newest score, the student already has a remark about the earlier version.
   const needsRemark = isEarlierWork && actual.work.newestScore === undefined
-  const { at } = timeOf(actual.work.upload ?? causes[0]!)
-  const when = actual.work.isWork && at !== null ? `, as submitted at ${describeTime(at, timeZone)}` : ''
-  const remark = `earlier work counts${when}, but the latest files alone would give ${describeScore(other.grade)}`
+  const remark = `${describeCounted(actual.work, timeZone)}, but the latest files alone would give ${describeScore(other.grade)}`
   return {
     student,
     lab,
     ...(needsRemark && { remark }),
     ...(unconfirmed.length > 0 && { review: toReview(difference, unconfirmed, timeZone) }),
   }
+}
+
+function describeCounted({ upload }: CountedWork, timeZone: string | undefined): string {
+  if (upload === undefined) return 'an earlier upload counts'
+  const { at } = timeOf(upload)
+  return at === null ? 'earlier work counts' : `earlier work counts, as submitted at ${describeTime(at, timeZone)}`
 }
 
 /** Returns each side's best upload, as it's stored, unless the other side has that code at least as early. */
