@@ -29,8 +29,8 @@ export interface Review {
   readonly timeKey?: string
   /** The IDs of the uploads whose stored time it compares with the files. */
   readonly uploadIds?: readonly string[]
-  /** Whether its last reason refers to a `class withdraw` command. */
-  readonly offersWithdraw?: boolean
+  /** The lab or assignment for the `class withdraw` command that its last reason refers to. */
+  readonly withdraw?: string
 }
 
 /** Its `labSubmissions` include the earlier versions. */

@@ -30,10 +30,10 @@ export function reviewAdvice(isAboutFiles: boolean): string {
 
 /** @param folder the results directory, as the commands should refer to it */
 export function describeReview(review: Review, folder: string): ReviewItem {
-  const { student, lab, grade, reasons, timeKey, offersWithdraw } = review
+  const { student, lab, grade, reasons, timeKey, withdraw } = review
   const item = { student, reasons: reasons.map((reason) => fullLine(reason)) }
   if (grade === undefined) return { ...item, status: `${lab}: affects only the medal`, commands: [] }
-  const uploadCommands = offersWithdraw ? [withdrawCommand(student, lab, folder)] : []
+  const uploadCommands = withdraw ? [withdrawCommand(student, withdraw, folder)] : []
   return {
     ...item,
     status: `${lab}: ${grade.score === null ? 'no grade yet' : `${formatNumber(grade.score)} of ${grade.max} points`}`,

@@ -74,10 +74,12 @@ function findCauses({ actual, other }: Difference): LabSubmission[] {
 }
 
 function toReview(difference: Difference, causes: readonly LabSubmission[], timeZone: string | undefined): Review {
-  const { student, actual, other } = difference
+  const { assignment, student, actual, other } = difference
   const { grade, work } = actual
   const { lab, versions = [] } = work
   const canReset = versions.length > 0 && versions.every((each) => !each.isOverwritten && !each.hasStaleFiles)
+  // Withdrawing one lab keeps the uploads that only have work for the others, and one of those may hold the time.
+  const scope = assignment.labs.length > 1 && causes.some(sharesTime) ? assignment.name : lab
   const step = canReset
     ? `grade again with --reset-times ${shellQuote(`${lab}:${student.id}`)}`
     : "as when you graded the wrong code, delete the student's stored uploads with this command, and grade again"
@@ -88,12 +90,20 @@ function toReview(difference: Difference, causes: readonly LabSubmission[], time
   ]
   const uploadIds = causes.map(uploadId)
   const timeKey = ['files', lab, ...uploadIds, grade.score, other.grade.score].join(' ')
-  return { student, lab, grade, reasons, isQuestion: false, timeKey, uploadIds, offersWithdraw: !canReset }
+  return { student, lab, grade, reasons, isQuestion: false, timeKey, uploadIds, ...(!canReset && { withdraw: scope }) }
+}
+
+/** If the files have a cause's code and time, then the difference is about which upload that time belongs to. */
+function sharesTime(cause: LabSubmission): boolean {
+  return !cause.isOverwritten && timeOf(cause).at === cause.shownTime?.at
 }
 
 function describeCause(upload: LabSubmission, timeZone: string | undefined): string[] {
   const describe = (at: number | null = null): string => (at === null ? 'an unknown time' : describeTime(at, timeZone))
-  const inFiles = upload.isOverwritten ? "don't have that code" : `say ${describe(upload.shownTime?.at)}`
+  const listedTime = sharesTime(upload)
+    ? 'also give that time to another upload'
+    : `say ${describe(upload.shownTime?.at)}`
+  const inFiles = upload.isOverwritten ? "don't have that code" : listedTime
   return [
     `"${uploadName(upload)}" is stored as submitted at ${describe(timeOf(upload).at)}, but the files ${inFiles}`,
     `if that's the right code, you can correct or confirm its time: grade again with ${setTimeOption(upload)}`,

@@ -60,7 +60,7 @@ describe('grading a later download', () => {
       'bob/gossip.ts': onDay(3, worth10),
     })
     expect(runs.scores).toMatchObject({ ann: '25', bob: '25' })
-    expect(output).toContain('older version: ann (03-gossip)')
+    expect(output.match(/alone would give 10 points instead of 25/g)).toHaveLength(2)
   })
 
   it("regrading an old download doesn't restore a superseded file, even if both versions have the same file date", async () => {
