@@ -229,3 +229,14 @@ releaseTest('a phone offers a slide’s demo controls only in landscape, where t
   await page.setViewportSize({ width: 390, height: 844 })
   await eventually(() => controls.count()).toBe(0)
 })
+
+releaseTest.each([
+  { width: 390, height: 844 },
+  { width: 844, height: 390 },
+])('a $width×$height remote offers no demo controls in its small copy of the slide', async (size) => {
+  const page = await visitor.open(`#/presenter/${await slideWith('course.md', fanoutDemo)}`, 'light', true)
+  const demo = await DemoPage.on(page)
+  await demo.showControls()
+  await page.setViewportSize(size)
+  await eventually(() => demo.box.locator('button:visible, input:visible').count()).toBe(0)
+})
