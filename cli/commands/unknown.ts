@@ -7,6 +7,7 @@ import type { Command } from '../shared/help/command.ts'
 import { fullName } from '../shared/help/help-page.ts'
 import type { UnknownCommandError } from '../shared/print-failure.ts'
 import { formatArgument } from '../shared/format.ts'
+import { isTypo } from '../shared/suggest.ts'
 
 /** Adds the commands that the user may have meant, from anywhere in the command tree. */
 export function explainUnknownCommand(error: UnknownCommandError, program: Command): UsageError {
@@ -24,11 +25,11 @@ export function explainUnknownCommand(error: UnknownCommandError, program: Comma
   if (isLink(word)) return withFix('To replay a link, run: npx peerlab run "<link>"')
   if (group === program && scenarios.some(({ id }) => id === name))
     return withFix(`To run the ${name} scenario, use: npx peerlab run ${name} --seed 7`)
-  const [sibling, other] = all.filter((each) => each.parent === group && isTypoOf(name, each.name()))
+  const [sibling, other] = all.filter((each) => each.parent === group && resembles(name, each.name()))
   if (sibling !== undefined && other === undefined)
     return new UsageError(`${message} Did you mean "${sibling.name()}"?`, error.fix, error)
   // Almost any short word resembles a command in some group.
-  const similar = find((each) => (each.parent === group || name.length > 4) && isTypoOf(name, each.name()))
+  const similar = find((each) => (each.parent === group || name.length > 4) && resembles(name, each.name()))
   if (similar.length > 0) return suggest(similar)
   const mayBeLab = group.name() === 'lab' || (group === program && /^\d/.test(word))
   const labs = mayBeLab ? matchLabs(readPackagedManifests(), word) : []
@@ -42,11 +43,9 @@ function descendantsOf({ commands }: UnknownCommandError['group']): Command[] {
   return commands.flatMap((child) => (child.summary() === '' ? [] : [child as Command, ...descendantsOf(child)]))
 }
 
-/** Stricter than `closest()`, because two edits turn many short words into a command, as from "hint" to "init". */
-function isTypoOf(word: string, name: string): boolean {
-  const letters = (text: string): string => text.split('').sort().join('')
-  const maxEdits = name.length > 7 || letters(word) === letters(name) ? 2 : 1
-  return distance(word, name) <= maxEdits || (word.length >= 3 && name.startsWith(word))
+/** Also accepts an abbreviation, and one edit in a name as short as "run". */
+function resembles(word: string, name: string): boolean {
+  return isTypo(word, name) || distance(word, name) === 1 || (word.length >= 3 && name.startsWith(word))
 }
 
 /** Returns a line with the whole command, or none if the command lacks one of the options. */

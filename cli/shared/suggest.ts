@@ -24,15 +24,16 @@ export function closest(word: string, candidates: Iterable<string>): string | un
   return best?.candidate
 }
 
-/**
- * Returns the ID that a word is a typo of, with or without its number, so that `gosip` finds 03-gossip. It's stricter
- * than {@link closest}, because two edits turn `dht` into `nat`.
- */
+/** Stricter than {@link closest}, because two edits turn `dht` into `nat`, and `hint` into `init`. */
+export function isTypo(word: string, name: string): boolean {
+  const lettersOf = (text: string): string => text.split('').sort().join('')
+  const maxEdits = lettersOf(word) === lettersOf(name) ? 2 : Math.min(2, Math.floor(name.length / 4))
+  return distance(word, name) <= maxEdits
+}
+
+/** Returns the ID that a word is a typo of, with or without its number, so that `gosip` finds 03-gossip. */
 export function closestNumbered(word: string, ids: readonly string[]): string | undefined {
   const lower = word.toLowerCase()
-  const lettersOf = (text: string): string => text.split('').sort().join('')
-  const isTypo = (typed: string, name: string): boolean =>
-    distance(typed, name) <= (lettersOf(typed) === lettersOf(name) ? 2 : Math.min(2, Math.floor(name.length / 4)))
   return ids.find((id) => isTypo(lower, id) || isTypo(withoutNumber(lower), withoutNumber(id)))
 }
 
