@@ -24,7 +24,7 @@ export function moduleCommand(context: Context): Command {
     .description(`Verify that each lab's starter code fails, its reference solution passes, its checks catch every
       known-wrong solution, and its README and hints are complete.`)
     .usage('[lab]')
-    .argument('[lab]', 'A lab name or part of one, such as gossip (default: every lab)')
+    .argument('[lab]', 'The lab to check, such as 03-gossip (default: every lab)')
     .details({ lists: { 'Exit codes': { 0: 'All checks passed', 1: 'At least one check failed' } } })
     .action(async (lab: string | undefined) => {
       const { showCourseCheck } = await import('../labs/course/show-course-check.ts')
@@ -38,7 +38,7 @@ export function moduleCommand(context: Context): Command {
       from its solution. If the solution has no markers, the lab's current files become the starter code. Peerlab
       records the starter in the manifest, so that "npx peerlab lab reset" can restore it.`)
     .usage('<lab>')
-    .argument('<lab>', 'A lab name or part of one, such as gossip')
+    .argument('<lab>', 'A lab, such as 03-gossip')
     .action(async (lab: string) => {
       const { writeStarters } = await import('../labs/course/write-starters.ts')
       writeStarters(context, lab)
