@@ -49,3 +49,8 @@ it('accepts the examples in the draft of "class init"', () => {
     .replace(/^# (?=late:|dropLowest: 1|letters:)/gm, '')
   expect(readText(text).rules).toMatchObject({ freeDays: 3, dropLowest: [{ count: 1 }], letters: { length: 5 } })
 })
+
+it('puts the dates in the draft of "class init" at least three weeks ahead, so that no work is late yet', () => {
+  const { text } = blankDraft(Date.UTC(2031, 11, 20))
+  expect(text.match(/\d{4}-\d\d-\d\d/g)).toEqual(['2032-01-10', '2032-01-17', '2032-01-19'])
+})
