@@ -64,6 +64,10 @@ onMounted(() => {
   font-size: 18px;
   overflow: auto;
 }
+/* On a slide, this leaves room for the More panel. */
+.demo-drawer ~ .demo-why {
+  width: 528px;
+}
 header {
   display: flex;
   justify-content: space-between;
