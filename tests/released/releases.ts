@@ -16,6 +16,7 @@ export const releases = [
   'cc16300',
   '73637a2',
   'be86743',
+  '6ee3370',
 ]
 
 /** The contents of a lab's files, by name. */
