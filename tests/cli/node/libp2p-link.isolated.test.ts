@@ -1,3 +1,7 @@
+/**
+ * A libp2p node still starts timers a second after it has stopped. In a shared process, they would land on the fake
+ * clock of a later file's test, so this file has a process of its own.
+ */
 import { expect, onTestFinished, test } from 'vitest'
 import { createDialer, listen, parseMultiaddr, shutDown } from '../../../cli/node/libp2p-link.ts'
 import { Switch } from '../../../network/host/switch.ts'
