@@ -26,9 +26,9 @@ const firstAttempt = { verdicts: [{ task: 'reply', ...failure }, ...failing('ret
 
 function startWatching(options) {
   const session = new Transcript()
-  const { screenAfter, quit } = watching(options)
+  const { after, screenAfter, quit } = watching(options)
   const press = async (key, note) => session.screen(`${key ?? 'start'}: ${note}`, await screenAfter(key))
-  return { session, press, screenAfter, quit }
+  return { session, press, after, screenAfter, quit }
 }
 
 test('the screens lead a student from the first failure to the next lab', async () => {
@@ -41,7 +41,7 @@ test('the screens lead a student from the first failure to the next lab', async 
       : found
   })
   compiler.output = 'ping.ts(3,1): error TS1: No such name.'
-  const { session, press, screenAfter, quit } = startWatching({ isTTY: true })
+  const { session, press, after, screenAfter, quit } = startWatching({ isTTY: true })
   session.edit('The student has changed the starter.', 'labs/ping/ping.ts', `${pingStarter}\n`)
   await press(undefined, "the task's text comes first")
   await press('r', 'after an attempt, the evidence comes first')
@@ -52,7 +52,7 @@ test('the screens lead a student from the first failure to the next lab', async 
   found = failing('retry')
   await screenAfter('r')
   await press('h', "the next task's answer builds on missing code")
-  expect(await screenAfter('n'), 'n does nothing until the core tasks pass').toBeUndefined()
+  expect(await after('n'), 'n does nothing until the core tasks pass').toEqual([])
   found = { verdicts: ['reply', 'retry'].map((task) => ({ task, status: 'crashed', message: `${task} threw` })) }
   await screenAfter('h')
   await press('r', 'an exception also fails the first task')

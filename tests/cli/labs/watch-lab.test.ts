@@ -20,10 +20,10 @@ describe('lab check', () => {
     async (found, millis) => {
       fakeGrader(() => found)
       compiler.output = undefined
-      const { after, ended } = watching({}, true)
+      const { after, screensAfter, ended } = watching({}, true)
       expect(await after()).toEqual([])
       if (millis > 0) expect(await after(() => vi.advanceTimersByTime(millis - 1))).toEqual([])
-      expect(await after(() => vi.advanceTimersByTime(1))).toHaveLength(1)
+      expect(await screensAfter(() => vi.advanceTimersByTime(1))).toHaveLength(1)
       await ended
     },
   )
@@ -56,10 +56,11 @@ describe('lab check', () => {
 describe('lab watch', () => {
   test('rechecks on save or on a shortcut key, starting with the task that failed', async () => {
     const grader = fakeGrader(() => failing('backoff'))
-    const { after, quit } = watching()
-    expect(await after()).toHaveLength(1)
+    const { after, screensAfter, quit } = watching()
+    expect(await screensAfter()).toHaveLength(1)
     writeFileSync(join(workspace, 'labs', 'ping', 'ping.ts'), '// saved')
-    for (const act of [() => vi.advanceTimersByTime(200), 'r', '2', '\r']) expect(await after(act)).toHaveLength(1)
+    for (const act of [() => vi.advanceTimersByTime(200), 'r', '2', '\r'])
+      expect(await screensAfter(act)).toHaveLength(1)
     expect(await after('x')).toEqual([])
     await quit()
     const request = { folder: join(workspace, 'labs', 'ping'), stopOnSandboxLoss: true, diagrams: true }
@@ -89,7 +90,7 @@ describe('lab watch', () => {
   ])('ignores a paste that is %s, and accepts the next key', async (_, reads) => {
     fakeGrader(() => failing('reply'))
     const { after, screenAfter, quit } = watching({ isTTY: true })
-    await after()
+    await screenAfter()
     for (const text of reads) expect(await after(text)).toEqual([])
     expect(await screenAfter('h')).toContain('Hint 1')
     await quit()
@@ -113,10 +114,10 @@ describe('lab watch', () => {
   test('o serves one page that follows the checks, and q closes it and says how to continue', async () => {
     let found = failing('retry')
     fakeGrader(() => found)
-    const { after, quit, page, servePage, context } = watching()
+    const { after, screenAfter, quit, page, servePage, context } = watching()
     await after('oo')
     found = failing('backoff')
-    await after('r')
+    await screenAfter('r')
     expect(servePage).toHaveBeenCalledOnce()
     expect(servePage.mock.calls[0]![0]()).toMatchObject({ task: 'backoff', failure: { message: 'backoff is wrong' } })
     await quit()
@@ -171,8 +172,8 @@ describe('lab watch', () => {
   test("hides the shortcuts if stdin isn't a terminal, and reports an error if progress can't be saved", async () => {
     fakeGrader()
     Object.assign(keys, { isTTY: false })
-    const { after, ended } = watching()
-    expect((await after())[0]).not.toContain('next hint')
+    const { screenAfter, ended } = watching()
+    expect(await screenAfter()).not.toContain('next hint')
     process.emit('SIGINT')
     await ended
     writeFileSync(progress.path, '{}')

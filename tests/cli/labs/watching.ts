@@ -52,7 +52,10 @@ export function fakeInput(): void {
   replace(process, { stdin: keys })
 }
 
-/** Starts watch mode. `after` performs an action and returns the screens that it causes. */
+/**
+ * Starts watch mode. `screensAfter` performs an action, waits until it has drawn something, and returns the screens.
+ * `after` waits for only one turn of the event loop, so it also works for an action that draws nothing.
+ */
 export function watching(options: TerminalOptions = {}, once = false) {
   fakeInput()
   const context = terminal({ plain: options.isTTY !== true, ...options })
@@ -67,9 +70,15 @@ export function watching(options: TerminalOptions = {}, once = false) {
     context.captured.out = ''
     return out.split(options.isTTY === true ? clear : /^(?=ping {2})/m).slice(out.startsWith('ping ') ? 0 : 1)
   }
-  const screenAfter = async (key?: string) => (await after(key)).at(-1)
+  const screensAfter: typeof after = async (act) => {
+    let screens = await after(act)
+    while (screens.length === 0) screens = await after()
+    return screens
+  }
+  const screenAfter = async (key?: string) => (await screensAfter(key)).at(-1)
   return {
     after,
+    screensAfter,
     screenAfter,
     ended,
     context,
