@@ -59,13 +59,18 @@ function enterClone() {
   const operations = { MERGE_HEAD: 'merge', 'rebase-merge': 'rebase', 'rebase-apply': 'rebase' }
   for (const [marker, operation] of Object.entries(operations)) {
     if (fs.existsSync(gitPath(marker)))
-      fail(`A Git ${operation} is in progress.`, `Finish it or run "git ${operation} --abort", and then update again.`)
+      fail(
+        `A Git ${operation} is in progress.`,
+        `Finish it or run "git ${operation} --abort", and then update again.\n` +
+          `Aborting can discard the edits that you've made since the ${operation} began, so copy those files first.`,
+      )
   }
   const unmerged = listChanges('--diff-filter=U')
   if (unmerged.length > 0) {
     fail(
       `These files have unresolved conflicts: ${unmerged.join(', ')}.`,
-      'If "git stash pop" caused them, get your version back with: git checkout stash -- <file>',
+      'If "git stash pop" caused them, get your version back with: git checkout stash -- <file>\n' +
+        "That overwrites the file, so copy it first if you've edited it since.",
     )
   }
 }
@@ -225,7 +230,8 @@ function requireStudentFiles(paths, base) {
   fail(
     `Nothing was updated, because you've changed course files that also have a new version: ${others.join(', ')}.`,
     'Set each one aside with "git stash push --include-untracked <file>", and update again. If you committed the\n' +
-      `change, undo it with "git checkout ${base.slice(0, 10)} -- <file>" and commit that, or merge with "git pull --no-rebase".`,
+      `change, undo it with "git checkout ${base.slice(0, 10)} -- <file>" and commit that, or merge with "git pull --no-rebase".\n` +
+      "The checkout also discards the file's uncommitted edits, so set those aside first.",
   )
 }
 

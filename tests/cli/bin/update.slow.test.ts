@@ -11,6 +11,7 @@ const script = join(projectRoot, 'cli', 'bin', 'update.js')
 const solved = 'labs/07-nat/punch.ts'
 const untouched = 'labs/08-dos/dos.ts'
 const checks = 'labs/07-nat/contract/index.ts'
+const identity = ['-c', 'user.name=Ann', '-c', 'user.email=a@example.org']
 
 let origin: string
 let clone: string
@@ -181,11 +182,38 @@ it('explains how to recover from the conflicts of "git stash pop"', () => {
   git(clone, 'stash')
   git(clone, 'pull')
   run(clone, ['git', 'stash', 'pop'])
-  expect(update().stderr).toContain('git checkout stash -- <file>')
+  expect(errorLines()).toEqual([
+    `Error: These files have unresolved conflicts: ${solved}.`,
+    'If "git stash pop" caused them, get your version back with: git checkout stash -- <file>',
+    "That overwrites the file, so copy it first if you've edited it since.",
+  ])
   git(clone, 'checkout', 'stash', '--', solved)
   expect(update().status).toBe(0)
   expect(read(solved)).toBe('my solution')
 })
+
+it.each(['merge', 'rebase'])('warns that aborting a %s can discard edits', (operation) => {
+  write(clone, solved, 'my solution')
+  commit(clone)
+  release('v2')
+  git(clone, 'fetch')
+  run(clone, ['git', ...identity, operation, 'origin/main'])
+  expect(errorLines()).toEqual([
+    `Error: A Git ${operation} is in progress.`,
+    `Finish it or run "git ${operation} --abort", and then update again.`,
+    `Aborting can discard the edits that you've made since the ${operation} began, so copy those files first.`,
+  ])
+})
+
+it('warns that checking out a course file discards its uncommitted edits', () => {
+  write(clone, checks, 'my checks')
+  release('v2')
+  expect(errorLines().at(-1)).toBe("The checkout also discards the file's uncommitted edits, so set those aside first.")
+})
+
+function errorLines(): string[] {
+  return update().stderr.trimEnd().split('\n')
+}
 
 function update() {
   return run(clone, [process.execPath, script])
@@ -202,7 +230,7 @@ function commit(dir: string): void {
 }
 
 function git(cwd: string, ...args: string[]): string {
-  const { status, stdout, stderr } = run(cwd, ['git', '-c', 'user.name=Ann', '-c', 'user.email=a@example.org', ...args])
+  const { status, stdout, stderr } = run(cwd, ['git', ...identity, ...args])
   expect(status, stderr).toBe(0)
   return stdout
 }
