@@ -81,7 +81,7 @@ export const strings = {
     live: 'Next, talk to a real node',
     liveHere: 'A browser can’t open TCP connections, so run this in a terminal:',
     liveElsewhere: (lab: string) =>
-      `A browser can’t open TCP connections. With Peerlab installed, download your code into labs/${lab}, and run:`,
+      `A browser can’t open TCP connections. With Peerlab installed, back up any work in labs/${lab}, download your code into that directory, and run:`,
     nextLab: 'Next lab',
     start: (lab: string) => `Start lab ${lab.split('-')[0]!.replace(/^0(?=\d)/, '')}`,
     lastLab: 'That was the last lab',

@@ -135,6 +135,6 @@ function checkDirectory(dir: string): void {
   if (statSync(dir, { throwIfNoEntry: false })?.isFile() !== true) return
   throw new ExecutionError(
     `Couldn't write the report, because ${dir} is a file rather than a directory.`,
-    'Remove the file, or choose another path with --out.',
+    'Rename the file, or choose another path with --out.',
   )
 }

@@ -32,7 +32,9 @@ function readManifest(lab: string, path: string): Manifest {
   } catch (error) {
     if (error instanceof FileRefused) throw error
     const reason = error instanceof Error ? error.message : String(error)
-    throw new ExecutionError(`Couldn't read ${path}: ${reason}`, restoreAdvice(`labs/${lab}/manifest.json`), error)
+    const fix = restoreAdvice(`labs/${lab}/manifest.json`)
+    const warning = isInstalled ? '' : '\nThat discards your edits to the file. To keep them, correct it instead.'
+    throw new ExecutionError(`Couldn't read ${path}: ${reason}`, fix + warning, error)
   }
 }
 

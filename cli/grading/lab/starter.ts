@@ -22,11 +22,11 @@ export function starterText(manifest: Manifest, file: string): string {
   if (root !== projectRoot)
     throw new ExecutionError(
       `Couldn't find the original starter for labs/${id}/${file}.`,
-      `Restore the starter code in that file, then run: ${recordCommand}`,
+      `Back up that file, replace its code with the starter, and then run: ${recordCommand}`,
     )
   throw new ExecutionError(
     `Couldn't find the starter for labs/${id}/${file} in the git history of ${root}.`,
-    'If this is a shallow clone, run "git fetch --unshallow". If you don\'t use git, copy the file from a fresh download of Peerlab. ' +
+    'If this is a shallow clone, run "git fetch --unshallow". If you don\'t use git, back up your file, and replace it with the one from a fresh download of Peerlab. ' +
       `If you've written a new starter, run "${recordCommand}".`,
   )
 }

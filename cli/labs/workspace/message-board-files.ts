@@ -59,7 +59,7 @@ export function messageBoardFiles(root = projectRoot): [path: string, text: stri
     if (text !== undefined) return [path, text]
     throw new ExecutionError(
       `Couldn't find the original of ${path} in ${root}.`,
-      'Restore the file with Git, or run this command in a new copy of Peerlab.',
+      'Restore the file with Git, which discards your edits to it, or run this command in a new copy of Peerlab.',
     )
   })
 }

@@ -232,15 +232,16 @@ describe('a custom lab', () => {
     const lab = writeCustomLab({ files: ['hello.ts', 'gone.ts'] }, '// the starter')
     const work = (text: string): void => (writeFileSync(join(workspace, 'labs/mine/hello.ts'), text), saveStarters(lab))
     work('// my work')
-    expect(await cliErrorOf(() => starterText(lab, 'hello.ts'))).toMatch(
-      /^3 Couldn't find the original starter for labs\/mine\/hello\.ts/,
+    expect(await cliErrorOf(() => starterText(lab, 'hello.ts'))).toBe(
+      "3 Couldn't find the original starter for labs/mine/hello.ts.\n" +
+        'Back up that file, replace its code with the starter, and then run: npx peerlab module starter mine',
     )
     for (const text of ['// the starter', '// my work']) work(text)
     saveStarters(hello)
     expect(starterText(lab, 'hello.ts')).toBe('// the starter')
     expect(namesIn('.peerlab', 'starters')).toHaveLength(1)
     expect(await cliErrorOf(() => starterText({ ...hello, starter: {} }, 'hello.ts'))).toMatch(
-      /^3 Couldn't find the starter .* in the git history/,
+      /^3 Couldn't find the starter .* in the git history.*\n.*back up your file, and replace it/,
     )
   })
 })

@@ -100,4 +100,7 @@ test("hides the run's numbers until the open prediction is revealed", async () =
 test("makes the wire lab's live run the next step", async () => {
   const { page } = await open(['send', 'relay'], { lab: { ...labs[2], id: '06c-wire' } })
   expect(page.get('.live-run code').text()).toBe('npx peerlab live 06c-wire --with libp2p')
+  expect(page.get('.live-run p').text()).toBe(
+    'A browser can’t open TCP connections. With Peerlab installed, back up any work in labs/06c-wire, download your code into that directory, and run:',
+  )
 })

@@ -112,7 +112,10 @@ describe('validating report options before grading', () => {
   it('fails if the path of the results directory is an existing file', () => {
     writeFileSync(join(dir, 'results'), '')
     expect(() => createReport({ format: 'prairielearn', environment: { GRADE_ROOT: dir } })).toThrow(
-      /Couldn't write the report, because .* is a file/,
+      expect.objectContaining({
+        message: `Couldn't write the report, because ${join(dir, 'results')} is a file rather than a directory.`,
+        fix: 'Rename the file, or choose another path with --out.',
+      }),
     )
   })
 

@@ -16,7 +16,7 @@ import { blobId } from '../../../../course/labs/starter.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 import lock from '../../../../package-lock.json' with { type: 'json' }
 import { writeFiles } from '../../support/class.ts'
-import { restoreAfterEach } from '../../support/fakes.ts'
+import { cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
 
 restoreAfterEach()
 
@@ -61,6 +61,14 @@ test('a ZIP download hands out the starters after its owner has solved them', ()
   appendFileSync(join(dir, board), '// solved\n')
   appendFileSync(join(dir, 'labs/message-board/test/puzzles/why-wont-it-connect.test.ts'), '// solved\n')
   expect(Object.fromEntries(messageBoardFiles(dir))).toEqual(originals)
+})
+
+test("warns that restoring a starter discards the user's edits", async () => {
+  const dir = copyWith({ [board]: '// solved' })
+  expect(await cliErrorOf(() => messageBoardFiles(dir))).toBe(
+    `3 Couldn't find the original of ${board} in ${dir}.\n` +
+      'Restore the file with Git, which discards your edits to it, or run this command in a new copy of Peerlab.',
+  )
 })
 
 test("a class's project isn't reported as a lab that needs installing", () => {
