@@ -38,11 +38,16 @@ export function editedAtMs(manifest: Manifest): number {
   return statSync(mainFilePath(manifest, labLanguage(manifest)), { throwIfNoEntry: false })?.mtimeMs ?? 0
 }
 
-/** Students don't always go in order, so this prefers the most recently edited labs, and then follows the last complete one. */
+/**
+ * Students don't always go in order, so this prefers the most recently edited lab that's incomplete, and then follows
+ * the most recently edited one that's complete.
+ */
 export function labToContinue(manifests: readonly Manifest[], progress: ProgressFile): Manifest | undefined {
   const edits = manifests.map((manifest) => ({ manifest, time: editedAtMs(manifest) })).filter(({ time }) => time > 0)
   const newestFirst = edits.sort((a, b) => b.time - a.time).map(({ manifest }) => manifest)
-  const lastComplete = manifests.findLast((manifest) => isComplete(manifest, progress.bestOf(manifest.id)))
+  const isDone = (manifest: Manifest): boolean => isComplete(manifest, progress.bestOf(manifest.id))
+  // A lab that was completed on the practice site may have no edited file.
+  const lastComplete = newestFirst.find(isDone) ?? manifests.findLast(isDone)
   if (lastComplete === undefined) return nextLab([...newestFirst, ...manifests], progress)
   const inProgress = newestFirst.filter(({ id }, index) => id !== warmUp || index === 0)
   return nextLab(inProgress, progress) ?? labAfter(lastComplete, manifests, progress)
