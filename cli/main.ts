@@ -31,7 +31,7 @@ import { terminalHelp } from './shared/help/terminal-help.ts'
 import { linkEngine } from './setup/link-engine.ts'
 import { linkUiTypes } from './setup/link-ui.ts'
 import manifest from './package.json' with { type: 'json' }
-import { rejectOptionsKeptByNpm } from './shared/npm-options.ts'
+import { checkOptionsKeptByNpm } from './shared/npm-options.ts'
 import { fromCommander, printFailure, UnknownCommandError } from './shared/print-failure.ts'
 import { isInstalled, projectRoot, workspaceRoot } from './shared/project.ts'
 
@@ -67,7 +67,8 @@ export async function runCommandLine(argv: readonly string[], context: Context):
   const program = createProgram(context)
   program.hook('preSubcommand', (_, command) => {
     const { options } = command.commands.find((child) => child.name() === argv[1]) ?? command
-    rejectOptionsKeptByNpm(
+    checkOptionsKeptByNpm(
+      context,
       ['peerlab', ...argv],
       [...options, ...program.options].map(({ flags }) => flags),
     )

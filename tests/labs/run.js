@@ -7,17 +7,14 @@ import '../../cli/bin/read-typescript.js'
 
 const { readManifests } = await import('../../cli/grading/lab/manifest.ts')
 const { isNumber, matchLabs } = await import('../../cli/grading/lab/match-names.ts')
-const { rejectOptionsKeptByNpm } = await import('../../cli/shared/npm-options.ts')
+const { createContext } = await import('../../cli/shared/context.ts')
+const { checkOptionsKeptByNpm } = await import('../../cli/shared/npm-options.ts')
 
-try {
-  rejectOptionsKeptByNpm(
-    ['node', 'tests/labs/run.js', ...process.argv.slice(2)],
-    ['-t <name>', '--testNamePattern <name>', '--reporter <name>', '--outputFile <file>', '--bail <number>', '--watch'],
-  )
-} catch ({ message, fix, exitCode }) {
-  console.error(`Error: ${message}\n${fix}`)
-  process.exit(exitCode)
-}
+checkOptionsKeptByNpm(
+  createContext([]),
+  ['node', 'tests/labs/run.js', ...process.argv.slice(2)],
+  ['-t <name>', '--testNamePattern <name>', '--reporter <name>', '--outputFile <file>', '--bail <number>', '--watch'],
+)
 
 const root = join(import.meta.dirname, '..', '..')
 // In a class repository, the default configuration is the one for the labs.

@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util'
 import { noAnswersFile } from '../../labs/withhold-answers.ts'
 import { publishSite } from '../build/publish-site.ts'
 import { createContext } from '../../shared/context.ts'
-import { rejectOptionsKeptByNpm } from '../../shared/npm-options.ts'
+import { checkOptionsKeptByNpm } from '../../shared/npm-options.ts'
 import { printFailure } from '../../shared/print-failure.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { addCoursePages } from './course-pages.ts'
@@ -31,7 +31,8 @@ const options = {
 
 async function buildSite(): Promise<void> {
   const flags = Object.entries(options).map(([name, { type }]) => (type === 'string' ? `--${name} <url>` : `--${name}`))
-  rejectOptionsKeptByNpm(
+  checkOptionsKeptByNpm(
+    context,
     ['node', 'cli/present/site/build-site.ts', ...process.argv.slice(2)],
     [...flags, '--no-answers'],
   )
