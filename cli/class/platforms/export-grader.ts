@@ -31,6 +31,8 @@ export interface ExportGraderRequest {
   readonly revision?: string | undefined
 }
 
+const publicTestsNotice = 'This autograder has only the public tests, which students can see.'
+
 /** Implements `peerlab export gradescope`, which writes a ZIP file. */
 export function exportGradescope(context: Context, request: ExportGraderRequest): void {
   const { out, key } = request
@@ -43,6 +45,7 @@ export function exportGradescope(context: Context, request: ExportGraderRequest)
   file.write(createZip(files))
   printSummary(context, manifest, file.path, files, [
     'In Gradescope, upload it under Configure Autograder > Zip file upload.',
+    ...missingKeyLines(key),
   ])
 }
 
@@ -64,6 +67,7 @@ export function exportClassroom50(context: Context, request: ExportGraderRequest
   printSummary(context, manifest, folder.path, files, [
     `Copy autograders/${id} to autograders/<assignment> in your classroom's directory of the classroom50 repository.`,
     "Use template/ as the students' starter code, and add the assignment with --runtime runtime.json.",
+    `${publicTestsNotice} To run hidden tests yourself, use: npx peerlab grade --key <file>`,
   ])
 }
 
@@ -85,6 +89,7 @@ export function exportPrairielearn(context: Context, request: ExportGraderReques
   printSummary(context, manifest, folder.path, files, [
     `Build the image with: docker build --platform linux/amd64 --tag ${name} "${folder.path}/image"`,
     "Copy question/ into your course's questions directory.",
+    ...missingKeyLines(key),
   ])
 }
 
@@ -114,6 +119,13 @@ function withChecks(manifest: GraderLab, includesSolutions = false): GraderLab {
 
 function keyBytes(file: string | undefined): Uint8Array | undefined {
   return file === undefined ? undefined : readKey(file).bytes
+}
+
+/** npm drops a --key that comes before `--`, so the user may believe that they passed one. */
+function missingKeyLines(key: string | undefined): string[] {
+  if (key !== undefined) return []
+  const position = process.env['npm_lifecycle_event'] === 'export' ? ', and put "--" right after "npm run export"' : ''
+  return [`${publicTestsNotice} To include hidden tests, export again with --key <file>${position}.`]
 }
 
 function printSummary(

@@ -2,7 +2,7 @@
 import { unzipSync } from 'fflate'
 import fs, { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { classroom50Files } from '../../../../cli/class/platforms/classroom50.ts'
 import {
   exportClassroom50,
@@ -239,4 +239,34 @@ test.each([1, 2])('an autograder that is exported with revision %i grades that r
   await runCommandLine(args, terminal())
   const manifest = unzipSync(readFileSync('a.zip'))['peerlab/labs/17-full-node/manifest.json']
   expect(JSON.parse(new TextDecoder().decode(manifest))).toHaveProperty('revision', revision)
+})
+
+describe('the notice that an autograder has no hidden tests', () => {
+  const notice = 'This autograder has only the public tests, which students can see.'
+
+  async function noticesOf(platform: string, ...options: readonly string[]): Promise<string[]> {
+    smallProject()
+    const context = terminal()
+    expect(await runCommandLine(['export', platform, 'gossip', ...options], context)).toBe(0)
+    return context.captured.out.split('\n').filter((line) => line.startsWith(notice))
+  }
+
+  test.each([
+    ['gradescope', 'To include hidden tests, export again with --key <file>.'],
+    ['prairielearn', 'To include hidden tests, export again with --key <file>.'],
+    ['classroom50', 'To run hidden tests yourself, use: npx peerlab grade --key <file>'],
+  ])('follows an export for %s without a key', async (platform, advice) => {
+    expect(await noticesOf(platform)).toEqual([`${notice} ${advice}`])
+  })
+
+  test('says where "--" goes after "npm run export"', async () => {
+    vi.stubEnv('npm_lifecycle_event', 'export')
+    const advice = 'To include hidden tests, export again with --key <file>, and put "--" right after "npm run export".'
+    expect(await noticesOf('gradescope')).toEqual([`${notice} ${advice}`])
+  })
+
+  test.each(['gradescope', 'prairielearn'])("doesn't follow an export for %s with a key", async (platform) => {
+    writeFileSync('class.key', '0123456789abcdef'.repeat(4))
+    expect(await noticesOf(platform, '--key', 'class.key')).toEqual([])
+  })
 })
