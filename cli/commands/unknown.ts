@@ -1,6 +1,6 @@
 import { isLink, scenarios } from '@peerlab/engine'
 import { distance } from 'fastest-levenshtein'
-import { readPackagedManifests } from '../grading/lab/manifest.ts'
+import { readPackagedManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { matchLabs } from '../grading/lab/match-names.ts'
 import { UsageError } from '../shared/failure.ts'
 import type { Command } from '../shared/help/command.ts'
@@ -9,33 +9,96 @@ import type { UnknownCommandError } from '../shared/print-failure.ts'
 import { formatArgument } from '../shared/format.ts'
 import { isTypo } from '../shared/suggest.ts'
 
+/** What the user typed in place of a command. */
+interface Guess extends Pick<UnknownCommandError, 'word' | 'args' | 'group'> {
+  /** The word in lowercase. */
+  readonly name: string
+  readonly program: Command
+}
+
+interface Advice {
+  /** The name to offer after "Did you mean". */
+  readonly correction?: string
+  /** If there are any lines, they replace the pointer to `--help`. */
+  readonly lines?: readonly string[]
+}
+
 /** Adds the commands that the user may have meant, from anywhere in the command tree. */
 export function explainUnknownCommand(error: UnknownCommandError, program: Command): UsageError {
   const { word, args, group, message } = error
-  const withFix = (...lines: string[]): UsageError => new UsageError(message, lines.join('\n') || error.fix, error)
-  const suggest = (commands: Command[]): UsageError => withFix(...commands.flatMap((each) => describe(each, args)))
-  const name = word.toLowerCase()
+  const guess: Guess = { word, args, group, name: word.toLowerCase(), program }
+  const advice =
+    asCommandName(guess) ??
+    asLink(guess) ??
+    asScenario(guess) ??
+    asTypoInGroup(guess) ??
+    asSimilarCommand(guess) ??
+    asLabBeforeCommand(guess) ??
+    asLab(guess) ??
+    asTypoOfHelp(guess)
+  const question = advice?.correction === undefined ? '' : ` Did you mean "${advice.correction}"?`
+  return new UsageError(message + question, advice?.lines?.join('\n') || error.fix, error)
+}
+
+function asCommandName(guess: Guess): Advice | undefined {
+  return suggestNearest(guess, (each) => [each.name(), ...each.aliases(), ...each.suggestedFor].includes(guess.name))
+}
+
+function asLink({ word }: Guess): Advice | undefined {
+  return isLink(word) ? { lines: ['To replay a link, run: npx peerlab run "<link>"'] } : undefined
+}
+
+function asScenario({ name, group, program }: Guess): Advice | undefined {
+  if (group !== program || !scenarios.some(({ id }) => id === name)) return undefined
+  return { lines: [`To run the ${name} scenario, use: npx peerlab run ${name} --seed 7`] }
+}
+
+function asTypoInGroup({ name, group, program }: Guess): Advice | undefined {
+  const siblings = descendantsOf(program).filter((each) => each.parent === group && resembles(name, each.name()))
+  return siblings.length === 1 ? { correction: siblings[0]!.name() } : undefined
+}
+
+function asSimilarCommand(guess: Guess): Advice | undefined {
+  const { name, group } = guess
+  // Almost any short word resembles a command in some group.
+  return suggestNearest(guess, (each) => (each.parent === group || name.length > 4) && resembles(name, each.name()))
+}
+
+/** For example, `lab gossip hint` means `lab hint gossip`. */
+function asLabBeforeCommand(guess: Guess): Advice | undefined {
+  const [commandName, ...rest] = guess.args
+  const [command] = findNearest(guess, (each) => each.name() === commandName)
+  if (command === undefined || findLabs(guess).length === 0) return undefined
+  return { lines: describe(command, [guess.word, ...rest]) }
+}
+
+function asLab(guess: Guess): Advice | undefined {
+  const labs = findLabs(guess)
+  if (labs.length === 0) return undefined
+  return { lines: labs.map(({ id }) => `To work on ${id}, run: npx peerlab lab watch ${id}`) }
+}
+
+/** Commander doesn't list `help` among a group's commands. */
+function asTypoOfHelp({ word, name }: Guess): Advice | undefined {
+  return word !== 'help' && resembles(name, 'help') ? { correction: 'help' } : undefined
+}
+
+function suggestNearest(guess: Guess, matches: (command: Command) => boolean): Advice | undefined {
+  const commands = findNearest(guess, matches)
+  if (commands.length === 0) return undefined
+  return { lines: commands.flatMap((command) => describe(command, guess.args)) }
+}
+
+/** Returns the matches within the group, or else at the top level, or else anywhere. */
+function findNearest({ group, program }: Guess, matches: (command: Command) => boolean): Command[] {
   const all = descendantsOf(program)
   const nearestFirst = [descendantsOf(group), all.filter(({ parent }) => parent === program), all]
-  const find = (matches: (command: Command) => boolean): Command[] =>
-    nearestFirst.find((commands) => commands.some(matches))?.filter(matches) ?? []
+  return nearestFirst.find((commands) => commands.some(matches))?.filter(matches) ?? []
+}
 
-  const named = find((each) => [each.name(), ...each.aliases(), ...each.suggestedFor].includes(name))
-  if (named.length > 0) return suggest(named)
-  if (isLink(word)) return withFix('To replay a link, run: npx peerlab run "<link>"')
-  if (group === program && scenarios.some(({ id }) => id === name))
-    return withFix(`To run the ${name} scenario, use: npx peerlab run ${name} --seed 7`)
-  const [sibling, other] = all.filter((each) => each.parent === group && resembles(name, each.name()))
-  if (sibling !== undefined && other === undefined)
-    return new UsageError(`${message} Did you mean "${sibling.name()}"?`, error.fix, error)
-  // Almost any short word resembles a command in some group.
-  const similar = find((each) => (each.parent === group || name.length > 4) && resembles(name, each.name()))
-  if (similar.length > 0) return suggest(similar)
+function findLabs({ word, group, program }: Guess): readonly Manifest[] {
   const mayBeLab = group.name() === 'lab' || (group === program && /^\d/.test(word))
-  const labs = mayBeLab ? matchLabs(readPackagedManifests(), word) : []
-  const [misplaced] = find((each) => each.name() === args[0])
-  if (labs.length > 0 && misplaced) return withFix(...describe(misplaced, [word, ...args.slice(1)]))
-  return withFix(...labs.map(({ id }) => `To work on ${id}, run: npx peerlab lab watch ${id}`))
+  return mayBeLab ? matchLabs(readPackagedManifests(), word) : []
 }
 
 /** Leaves out the internal commands, which have no summary. */

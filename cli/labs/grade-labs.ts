@@ -183,10 +183,9 @@ function labToGrade(text: string): Manifest {
   }
   // npm reads --format as short for one of its own options, and leaves no trace of it but the value.
   if (formats.some(({ id }) => id === text) && matchLab(readManifests(), text) === undefined) {
-    const script = process.env['npm_command'] === 'test' ? 'test' : 'grade'
     throw new UsageError(
       `"${text}" is a report format, not a lab.`,
-      `Use --format ${text}. npm keeps that option unless it follows "--", as in: npm run ${script} -- --format ${text}`,
+      `Use --format ${text}. If npm kept that option, repeat your command with "--" right after the script's name.`,
     )
   }
   return requireLab(text)

@@ -29,7 +29,6 @@ function toCliError(error: unknown): CliError {
 /** Converts a commander error into our message format. */
 export function fromCommander(error: CommanderError, command: Command): CliError {
   if (error.exitCode === 0) return new CliError(exitCodes.done, error.message)
-  const name = fullName(command)
   const [unknown = '', ...rest] = command.args
   switch (error.code) {
     case 'commander.unknownCommand':
@@ -39,8 +38,16 @@ export function fromCommander(error: CommanderError, command: Command): CliError
         ? new UnknownCommandError(rest[0] ?? '', ['--help'], command, error)
         : missingSubcommandError(command, error)
     default:
-      return new UsageError(formatCommanderMessage(error.message), `For usage, run: npx ${name} --help`, error)
+      return new UsageError(formatCommanderMessage(error.message), usageAdvice(error, command), error)
   }
+}
+
+function usageAdvice({ message }: CommanderError, command: Command): string {
+  const name = fullName(command)
+  const wantsEveryLab =
+    ['peerlab grade', 'peerlab lab check'].includes(name) && message.includes("unknown option '--all'")
+  if (wantsEveryLab) return `To grade every required lab, run "npx peerlab grade" without --all or a lab's name.`
+  return `For usage, run: npx ${name} --help`
 }
 
 function missingSubcommandError(command: Command, cause: unknown): UsageError {

@@ -6,9 +6,11 @@ import { matchModules, titleOf } from '../../grading/lab/match-names.ts'
 import type { Context } from '../../shared/context.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
+import { formatArgument } from '../../shared/format.ts'
 import { reinstallHint, isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
 import { closest, closestNumbered } from '../../shared/suggest.ts'
 import { hasBuildTools, installHint } from '../course-tree/build-tools.ts'
+import { builtInPlans } from '../plan/find-plan.ts'
 
 /** A Markdown file that Slidev can present. */
 export interface Deck extends Origin {
@@ -59,7 +61,19 @@ export function findDeck(text: string, decks: readonly Deck[]): Deck {
       `Use a more specific name, such as ${found[0]!.id}.`,
     )
   }
-  throw unknownDeckError(text, decks)
+  throw isPlan(text) ? planAsDeckError(text) : unknownDeckError(text, decks)
+}
+
+function isPlan(text: string): boolean {
+  return /\.ya?ml$/i.test(text) || builtInPlans().some(({ id }) => id === text.toLowerCase())
+}
+
+function planAsDeckError(plan: string): UsageError {
+  const start = process.env['npm_lifecycle_event'] === 'start' ? 'npm start --' : 'npx peerlab start'
+  return new UsageError(
+    `"${plan}" is a plan, not a deck.`,
+    `Select it with --plan, as in: ${start} --plan ${formatArgument(plan)}`,
+  )
 }
 
 function unknownDeckError(text: string, decks: readonly Deck[]): UsageError {
