@@ -77,14 +77,24 @@ function match<Item extends { readonly id: string }>(
   const lower = name.toLowerCase()
   // A number is never part of another number, or `3` would mean 13-agreement in a class without 03-gossip.
   const partial = prefer(items.filter(({ id }) => (isNumber(name) ? withoutNumber(id) : id).includes(lower)))
-  const rules: readonly ((item: Item) => boolean)[] = [
-    ({ id }) => id.toLowerCase() === lower,
-    ({ id }) => isNumber(name) && isSame(numberOf(id), name),
-    ({ id }) => isNumber(name) && Number.parseInt(id, 10) === Number(name),
-    (item) => partial.length === 1 && partial.includes(item),
-    (item) => own(item).some((each) => isSame(each, name)),
-    (item) => partial.includes(item),
-    (item) => topics(item).some((topic) => ` ${normalize(topic)} `.includes(` ${normalize(name)} `)),
+
+  const hasExactId = ({ id }: Item): boolean => id.toLowerCase() === lower
+  const hasExactNumber = ({ id }: Item): boolean => isNumber(name) && isSame(numberOf(id), name)
+  const hasNumberWithAnyLetter = ({ id }: Item): boolean => isNumber(name) && Number.parseInt(id, 10) === Number(name)
+  const isOnlyPartialMatch = (item: Item): boolean => partial.length === 1 && partial.includes(item)
+  const hasOwnName = (item: Item): boolean => own(item).some((each) => isSame(each, name))
+  const isPartialMatch = (item: Item): boolean => partial.includes(item)
+  const hasWordsInTopic = (item: Item): boolean => topics(item).some((topic) => includesWords(topic, name))
+
+  // The first rule that matches any item decides.
+  const rules = [
+    hasExactId,
+    hasExactNumber,
+    hasNumberWithAnyLetter,
+    isOnlyPartialMatch,
+    hasOwnName,
+    isPartialMatch,
+    hasWordsInTopic,
   ]
   const firstRule = rules.find((rule) => items.some(rule))
   return firstRule === undefined ? [] : prefer(items.filter(firstRule))
@@ -118,6 +128,8 @@ const segmentsOf = (path: string): string[] => path.split(/[\\/]/).filter(Boolea
 const numberOf = (id: string): string | undefined => /^\d+[a-z]?(?=-)/.exec(id)?.[0]
 
 const isSame = (a: string | undefined, b: string): boolean => a !== undefined && normalize(a) === normalize(b)
+
+const includesWords = (text: string, words: string): boolean => ` ${normalize(text)} `.includes(` ${normalize(words)} `)
 
 /** Ignores case, punctuation, and leading zeros, so that `peer-discovery` works without quotes. */
 function normalize(name: string): string {
