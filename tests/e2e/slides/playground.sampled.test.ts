@@ -1,6 +1,6 @@
 /** Tests the built playground on a static server under a subpath, and the resource use of hidden slides. */
 import { engineVersion, readLink, scenarios } from '@peerlab/engine'
-import type { Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
 import { strings } from '../../../ui/player/strings.ts'
 import { releaseTest, sample } from '../../support/sample.ts'
@@ -216,16 +216,54 @@ test('no page logged an error or made an external request', () => {
   expect(visitor.errors).toEqual([])
 })
 
+/** Waits until the slide has been scaled to the new size, and returns its scale. */
+async function resize(page: Page, size: { width: number; height: number }): Promise<number> {
+  await page.setViewportSize(size)
+  const scale = Math.min(size.width / 1280, size.height / 720)
+  await eventually(async () => (await page.locator('#slide-content').boundingBox())!.width / 1280).toBeCloseTo(scale)
+  return scale
+}
+
+/** Expects each control to take the taps at its center, and over at least `minPx` across and down. */
+async function expectTapAreas(controls: Locator, minPx: number): Promise<void> {
+  expect(await controls.count()).toBeGreaterThan(0)
+  for (const control of await controls.all()) {
+    const size = await control.evaluate((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect()
+      const hits = (dx: number, dy: number): boolean =>
+        element.contains(element.ownerDocument.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy))
+      if (!hits(0, 0)) return 0
+      const offsets = Array.from({ length: 51 }, (_, i) => i - 25)
+      return Math.min(offsets.filter((dx) => hits(dx, 0)).length, offsets.filter((dy) => hits(0, dy)).length)
+    })
+    expect(size, `the tap area of "${await control.textContent()}"`).toBeGreaterThanOrEqual(minPx)
+  }
+}
+
+releaseTest.each([
+  { slide: '13-chains/hash-chain', width: 390, height: 844, minPx: 24 },
+  { slide: '03-gossip/fanout', width: 750, height: 342, minPx: 24 },
+  // A ballot's rows are too close together for larger areas.
+  { slide: '16-production/paged-act', width: 390, height: 844, minPx: 8 },
+])('a phone doesn’t enlarge the buttons of $slide, and each takes its own taps', async ({ slide, minPx, ...size }) => {
+  const page = await visitor.open(`#/${slide}`, 'light', true)
+  const buttons = page.locator('.slidev-layout button:visible')
+  await buttons.first().waitFor()
+  await page.locator('[aria-busy=true]:visible').waitFor({ state: 'hidden' })
+  const height = async () => (await buttons.last().boundingBox())!.height
+  const fullHeight = await height()
+  const scale = await resize(page, size)
+  expect(await height()).toBeCloseTo(fullHeight * scale, 0)
+  await expectTapAreas(buttons, minPx)
+})
+
 releaseTest('a phone offers a slide’s demo controls only in landscape, where they fit a finger', async () => {
   const page = await visitor.open(`#/${await slideWith('course.md', fanoutDemo)}`, 'light', true)
   const demo = await DemoPage.on(page)
   await demo.showControls()
   const controls = demo.box.locator('button:visible, input:visible')
-  await page.setViewportSize({ width: 844, height: 390 })
-  await eventually(async () => {
-    const boxes = await Promise.all((await controls.all()).map((control) => control.boundingBox()))
-    return Math.round(Math.min(...boxes.flatMap((box) => [box!.width, box!.height])))
-  }).toBe(25)
+  await resize(page, { width: 844, height: 390 })
+  await expectTapAreas(controls, 24)
   await page.setViewportSize({ width: 390, height: 844 })
   await eventually(() => controls.count()).toBe(0)
 })
