@@ -7,54 +7,70 @@ import { editClass, findStudent } from './edit-class.ts'
 import { discardOralSheets } from './exam/oral-exams.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { findOwnership, indexSubmissions } from './grades/ownership.ts'
+import { backUpClass, findReusableBackup, markReusable, restoreCommand } from './history/backups.ts'
+import { withoutUpload, type StoredWork } from './history/remove-upload.ts'
+import { uploadId } from './history/upload-ids.ts'
 import { writeOutputs } from './write-outputs.ts'
 import { identityKey } from './roster/identity.ts'
 import { listStudents } from './roster/student.ts'
-import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
+import { contentHash, uploadName, type LabSubmission } from './submissions/lab-submission.ts'
+import { timeOf } from './submissions/upload.ts'
 import { labAssignments, type StoredTerm } from './term/assignment.ts'
 import { listSubmissions } from './term/build-term.ts'
+import { describeTime } from './term/format-time.ts'
 
 export interface WithdrawRequest {
   /** A student's ID or name, or the name of a submission. */
   readonly student: string
   /** A lab, or the name of an assignment. Default: every lab. */
   readonly lab?: string | undefined
+  /** An upload's ID. Default: every upload. */
+  readonly upload?: string | undefined
   readonly out?: string
 }
 
-/** Implements `peerlab class withdraw`, the only command that deletes stored work. It deletes every version. */
+/** The stored work of the request's student, for its lab or assignment. */
+interface Selection {
+  readonly work: readonly LabSubmission[]
+  /** Text such as ` for 03-gossip`. Empty for every lab. */
+  readonly scope: string
+}
+
+interface Withdrawal {
+  readonly remaining: StoredWork
+  /** The content hash of the code, if it's a single upload. */
+  readonly hash?: string
+  readonly summary: string
+  readonly nextStep: string
+}
+
+/** Implements `peerlab class withdraw`. It deletes nothing until it has a backup. */
 export function withdraw(context: Context, request: WithdrawRequest): void {
   const { out } = context
   editClass(context, request.out, ({ folder, state, stored }) => {
-    const named = labAssignments(stored).find(({ name }) => name === request.lab)
-    const lab = request.lab === undefined ? undefined : (named?.name ?? requireLab(request.lab).id)
-    const isSelected = (work: LabSubmission): boolean =>
-      lab === undefined || ((named?.labs ?? [lab]).includes(work.lab) && isWork(work))
-    const withdrawn = findWork(request.student, stored).filter(isSelected)
-    if (withdrawn.length === 0) {
-      throw new UsageError(
-        `There's no stored work from "${safeLine(request.student)}"${lab === undefined ? '' : ` for ${lab}`}.`,
-        'To remove a manual grade, use "npx peerlab class set" with "none" as the points.',
-      )
-    }
-    const rest = withoutWork(stored, withdrawn)
+    const selection = selectWork(request, stored)
+    const { remaining, hash, summary, nextStep } =
+      request.upload === undefined
+        ? planForAllUploads(request.student, selection, stored)
+        : planForOneUpload(request.upload, request.student, selection, stored)
+    const rest = withWork(stored, remaining)
     const { settings, history } = rest
     // Without a roster, withdrawing a submission also removes its student from the gradebook.
     const departed =
       settings.roster === null ? history.students.filter(([id]) => !settings.submissions.includes(id)) : []
+
+    const backup = ensureBackup(context, folder)
     state.store(rest)
     state.discardUnusedResults()
-    discardOralSheets(folder, withdrawn)
+    discardOralSheets(folder, selection.work, hash)
     const { notes } = writeOutputs(state, folder)
-    const from = formatNames([...new Set(withdrawn.map(uploadName))])
-    out.line(`Deleted the stored work from ${from}${lab === undefined ? '' : ` for ${lab}`}.`)
+    markReusable(backup, folder)
+
+    out.line(summary)
     for (const [id, { score }] of departed) {
       if (score !== null) out.line(`  ${safeLine(id, 100)}: ${formatNumber(score)} → not in the gradebook`)
     }
-    for (const line of notes) out.line(line)
-    out.line(
-      'Grade again to count the work that your downloads have now. If that must not count, remove it there first.',
-    )
+    for (const line of [...notes, nextStep]) out.line(line)
     if (labAssignments(rest).some((assignment) => assignment.settings.sheet !== undefined))
       out.line(
         'This doesn\'t change a grade that\'s already on the platform. To change it, use "npx peerlab class set".',
@@ -62,34 +78,99 @@ export function withdraw(context: Context, request: WithdrawRequest): void {
   })
 }
 
+/** Says how to restore the backup, and returns its directory. */
+function ensureBackup({ out }: Context, folder: string): string {
+  const reused = findReusableBackup(folder)
+  const backup = reused ?? backUpClass(folder, 'withdraw')
+  out.line(
+    reused === undefined
+      ? 'Backed up the class. To undo this withdrawal, run:'
+      : 'This withdrawal shares a backup with those just before it. To undo all of them, run:',
+  )
+  out.line(`  ${restoreCommand(backup)}`)
+  out.line('That also takes back any later change, such as a manual grade, a corrected time, or a new upload.')
+  out.line('')
+  return backup
+}
+
+function selectWork(request: WithdrawRequest, stored: StoredTerm): Selection {
+  if (request.lab === undefined) return { work: findWork(request.student, stored), scope: '' }
+  const assignment = labAssignments(stored).find(({ name }) => name === request.lab)
+  const name = assignment?.name ?? requireLab(request.lab).id
+  const labs = assignment?.labs ?? [name]
+  const work = findWork(request.student, stored).filter(({ lab }) => labs.includes(lab))
+  return { work: request.upload === undefined ? work.filter(isWork) : work, scope: ` for ${name}` }
+}
+
+function planForAllUploads(student: string, { work, scope }: Selection, stored: StoredTerm): Withdrawal {
+  if (work.length === 0) {
+    throw new UsageError(
+      `There's no stored work from "${safeLine(student)}"${scope}.`,
+      'To remove a manual grade, use "npx peerlab class set" with "none" as the points.',
+    )
+  }
+  return {
+    remaining: withoutWork(stored, work, isWork),
+    summary: `Deleted the stored work from ${formatNames([...new Set(work.map(uploadName))])}${scope}.`,
+    nextStep:
+      'Grade again to count the work that your downloads have now. If that must not count, remove it there first.',
+  }
+}
+
+function planForOneUpload(id: string, student: string, { work, scope }: Selection, stored: StoredTerm): Withdrawal {
+  const records = stored.uploads.filter((each) => uploadId(each) === id.trim().toLowerCase())
+  const [upload] = records
+  const fix = 'Nothing was deleted. Copy the ID from the student\'s row under "Stored uploads" in index.html.'
+  if (upload === undefined) throw new UsageError(`No stored upload has the ID "${safeLine(id)}".`, fix)
+  const source = `from "${safeLine(uploadName(upload))}" for ${upload.lab}`
+  if (!records.some((each) => work.includes(each)))
+    throw new UsageError(`Upload ${uploadId(upload)} is ${source}, not from "${safeLine(student)}"${scope}.`, fix)
+
+  const { at } = timeOf(upload)
+  const time = at === null ? '' : `, submitted at ${describeTime(at, stored.settings.timeZone)}`
+  return {
+    remaining: withoutWork({ ...stored, ...withoutUpload(stored, records) }, records, hasFile),
+    hash: contentHash(upload),
+    summary: `Deleted upload ${uploadId(upload)} ${source}${time}.`,
+    nextStep: records.every(({ isArchived }) => isArchived)
+      ? 'Updated the gradebooks, summary, and reports.'
+      : 'Replace or remove that upload in your download too, or the next run will read it again.',
+  }
+}
+
 function isWork({ missing }: LabSubmission): boolean {
   return missing === undefined || missing === 'unclear'
 }
 
-/** Also removes a submission from an assignment if it has no work left there. */
-function withoutWork(stored: StoredTerm, withdrawn: readonly LabSubmission[]): StoredTerm {
+function hasFile({ missing }: LabSubmission): boolean {
+  return missing !== 'absent'
+}
+
+/** Also removes a submission from an assignment if nothing that it has left there is worth keeping. */
+function withoutWork(
+  stored: StoredTerm,
+  withdrawn: readonly LabSubmission[],
+  isWorthKeeping: (work: LabSubmission) => boolean,
+): StoredWork {
   const remove = (all: readonly LabSubmission[]): LabSubmission[] => {
     const rest = all.filter((work) => !withdrawn.includes(work))
     return rest.filter((work) => {
       const { labs = [work.lab] } = labAssignments(stored).find((each) => each.labs.includes(work.lab)) ?? {}
       const isSibling = (other: LabSubmission): boolean =>
         uploadName(other) === uploadName(work) && labs.includes(other.lab)
-      return !withdrawn.some(isSibling) || rest.filter(isSibling).some(isWork)
+      return !withdrawn.some(isSibling) || rest.filter(isSibling).some(isWorthKeeping)
     })
   }
-  const labSubmissions = remove(stored.labSubmissions)
+  return { uploads: remove(stored.uploads), labSubmissions: remove(stored.labSubmissions) }
+}
+
+function withWork(stored: StoredTerm, work: StoredWork): StoredTerm {
   const assignments = stored.assignments.map((each) =>
     each.kind === 'labs'
-      ? { ...each, settings: { ...each.settings, ...indexSubmissions(labSubmissions, each.settings) } }
+      ? { ...each, settings: { ...each.settings, ...indexSubmissions(work.labSubmissions, each.settings) } }
       : each,
   )
-  return {
-    ...stored,
-    assignments,
-    uploads: remove(stored.uploads),
-    labSubmissions,
-    settings: { ...stored.settings, ...listSubmissions({ assignments }) },
-  }
+  return { ...stored, ...work, assignments, settings: { ...stored.settings, ...listSubmissions({ assignments }) } }
 }
 
 /** Returns the work of the submission with this name, or else of the student and their groups. */

@@ -7,6 +7,7 @@ import type { MergeRequest } from '../class/merge-classes.ts'
 import type { RegradeRequest } from '../class/regrade-class.ts'
 import { gradeOptionList, gradeOptions, type GradingRequest } from '../class/grade-options.ts'
 import type { SetGradeRequest } from '../class/set-grade.ts'
+import type { WithdrawRequest } from '../class/withdraw.ts'
 import { Command } from '../shared/help/command.ts'
 import { allowSolutionsOption, interruptedHelp, jobsHelp } from './common.ts'
 
@@ -28,6 +29,7 @@ export function classCommand(context: Context): Command {
   group.addCommand(gradeCommand(context))
   group.addCommand(setCommand(context))
   group.addCommand(withdrawCommand(context))
+  group.addCommand(restoreCommand(context))
   group.addCommand(regradeCommand(context))
   group.addCommand(mergeCommand(context))
   return group
@@ -191,19 +193,47 @@ function withdrawCommand(context: Context): Command {
   return new Command('withdraw')
     .summary("Delete a student's stored work so that it no longer counts")
     .description(`Delete a student's stored work so that it no longer counts. A group's submission is withdrawn for all
-      of its members. Manual grades aren't affected.`)
+      of its members. Manual grades aren't affected. Peerlab backs up the class first, and prints how to restore it.`)
     .usage('<student> [lab] [options]')
     .argument('<student>', "A student's ID or name, or the name of a submission")
     .argument('[lab]', 'The lab or assignment to withdraw, such as 03-gossip (default: every lab)')
+    .option(
+      '--upload <id>',
+      'Delete only this upload, by its ID under "Stored uploads" in index.html (default: every upload)',
+      (id: string, previous: string | undefined) => {
+        if (previous === undefined) return id
+        throw new UsageError('--upload takes only one ID.', 'Run the command once for each upload.')
+      },
+    )
     .option(...resultsOption)
     .details({
       examples: {
-        "Withdraw Anna's gossip lab": 'npx peerlab class withdraw anna 03-gossip --out ~/p2p-class/class.yaml',
+        'Withdraw one wrong upload': 'npx peerlab class withdraw anna --upload 3f9a01c2 --out ~/p2p-class/class.yaml',
+        "Withdraw every version of Anna's gossip lab":
+          'npx peerlab class withdraw anna 03-gossip --out ~/p2p-class/class.yaml',
       },
     })
-    .action(async (student: string, lab: string | undefined, options: { readonly out?: string }) => {
+    .action(async (student: string, lab: string | undefined, options: Pick<WithdrawRequest, 'upload' | 'out'>) => {
       const { withdraw } = await import('../class/withdraw.ts')
       withdraw(context, { ...options, student, lab })
+    })
+}
+
+function restoreCommand(context: Context): Command {
+  return new Command('restore')
+    .summary('Undo a withdrawal by restoring its backup')
+    .description(`Restore a class from a backup, and rewrite its gradebooks and reports. This takes back every change
+      since the backup, including manual grades and new uploads, so Peerlab backs up the current class first.`)
+    .usage('<backup>')
+    .argument('<backup>', 'A directory under backups/ in the results directory, as "peerlab class withdraw" prints it')
+    .details({
+      examples: {
+        'Undo the first withdrawal': 'npx peerlab class restore ~/p2p-class/grades/backups/before-withdraw-1',
+      },
+    })
+    .action(async (backup: string) => {
+      const { restore } = await import('../class/restore.ts')
+      restore(context, backup)
     })
 }
 

@@ -1,5 +1,3 @@
-import { constants, copyFileSync, existsSync, mkdirSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
 import type { DatabaseSync } from 'node:sqlite'
 import { listVersions } from '../class/submissions/versions.ts'
 import type { LabSubmission, UploadState } from '../class/submissions/lab-submission.ts'
@@ -14,17 +12,6 @@ export interface OldClass {
 }
 
 type OldWork = LabSubmission & { readonly isDisputed?: boolean }
-
-/** Copies a database into a new directory under `backups/`, and returns the copy's path. */
-export function backUpDatabase(path: string): string {
-  for (let number = 1; ; number++) {
-    const copy = join(dirname(path), 'backups', `before-upgrade-${number}`, basename(path))
-    if (existsSync(dirname(copy))) continue
-    mkdirSync(dirname(copy), { recursive: true })
-    copyFileSync(path, copy, constants.COPYFILE_EXCL)
-    return copy
-  }
-}
 
 /** Version 2 has the current tables, except for `uploads`. */
 export function upgradeVersion2(database: DatabaseSync, term: Omit<StoredTerm, 'uploads'> | undefined): OldClass {

@@ -61,12 +61,17 @@ export function saveOralSheet(out: string, sheet: Sheet): void {
   }
 }
 
-/** Deletes the sheets that quote withdrawn work. */
-export function discardOralSheets(out: string, withdrawn: readonly LabSubmission[]): void {
+/**
+ * Deletes the sheets that quote withdrawn work.
+ *
+ * @param hash the content hash of the withdrawn version. Default: every version of these submissions.
+ */
+export function discardOralSheets(out: string, withdrawn: readonly LabSubmission[], hash?: string): void {
   const store = oralSheets(out)
   for (const sheet of store.all()) {
+    const quoted = sheet.work.filter((each) => hash === undefined || each.hash === hash)
     const isQuoted = ({ lab, submission }: LabSubmission): boolean =>
-      sheet.work.some((each) => each.lab === lab && each.submission === submission)
+      quoted.some((each) => each.lab === lab && each.submission === submission)
     if (withdrawn.some(isQuoted)) store.delete(sheet)
   }
 }

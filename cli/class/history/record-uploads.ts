@@ -169,7 +169,7 @@ function withDoubt(upload: LabSubmission, now: number): LabSubmission {
   return { ...upload, firstSubmitted: { ...timeOf(upload), latest } }
 }
 
-function withoutDoubt(upload: LabSubmission): LabSubmission {
+export function withoutDoubt(upload: LabSubmission): LabSubmission {
   return { ...upload, firstSubmitted: { ...timeOf(upload), latest: undefined } }
 }
 

@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { backUpDatabase, upgradeVersion2, type OldClass } from '../../compat/upgrade-class.ts'
+import { upgradeVersion2, type OldClass } from '../../compat/upgrade-class.ts'
 import { oldTables, readOldClass } from '../../compat/read-old-class.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { UsageError } from '../../shared/failure.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { StoredTerm } from '../term/assignment.ts'
+import { backUpDatabase } from './back-up-database.ts'
 import { decodePaths, pathEncoder, recordLocation } from './stored-paths.ts'
 
 /** Grading results by the digest of their inputs. */
@@ -42,6 +43,24 @@ export function readStoredClass(directory: string): StoredTerm | undefined {
   }
 }
 
+/** Reads a backup of the class in `directory`, with its grading results. Returns undefined if there is none. */
+export function readBackup(backup: string, directory: string): { term: StoredTerm; results: Results } | undefined {
+  const path = join(backup, stateFile)
+  if (!existsSync(path)) return undefined
+  const state = ClassState.open(path, { directory })
+  try {
+    const term = state.read()
+    const results = new Map<string, LabReport>()
+    for (const { digest } of term?.labSubmissions ?? []) {
+      const report = state.result(digest)
+      if (report !== undefined) results.set(digest!, report)
+    }
+    return term && { term, results }
+  } finally {
+    state.close()
+  }
+}
+
 export function requireResults(path: string): void {
   if (existsSync(path)) return
   throw new UsageError(
@@ -52,6 +71,8 @@ export function requireResults(path: string): void {
 
 interface OpenOptions {
   readonly create?: boolean
+  /** The results directory that the stored paths are relative to. Default: the database's own. */
+  readonly directory?: string
   /** Receives the path of the copy that we make before we convert an earlier release's database. */
   readonly onBackup?: ((path: string) => void) | undefined
 }
@@ -73,11 +94,11 @@ export class ClassState {
   }
 
   /** Opens the database. Throws if the file isn't a Peerlab class, or if it's missing and `create` isn't set. */
-  static open(path: string, { create = false, onBackup }: OpenOptions = {}): ClassState {
+  static open(path: string, { create = false, directory = dirname(path), onBackup }: OpenOptions = {}): ClassState {
     if (!create) requireResults(path)
     try {
       const database = new DatabaseSync(path)
-      const state = new ClassState(database, resolve(dirname(path)), onBackup)
+      const state = new ClassState(database, resolve(directory), onBackup)
       state.#prepare(path)
       return state
     } catch (error) {
@@ -201,7 +222,7 @@ export class ClassState {
 
   #write(action: () => void): void {
     if (this.#old !== undefined) {
-      const copy = backUpDatabase(join(this.#directory, stateFile))
+      const copy = backUpDatabase(join(this.#directory, stateFile), 'upgrade')
       this.#onBackup?.(copy)
     }
     this.#database.exec('BEGIN IMMEDIATE')

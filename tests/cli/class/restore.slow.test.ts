@@ -1,0 +1,76 @@
+import { readdirSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { oralSheets } from '../../../cli/class/exam/oral-exams.ts'
+import { readStoredClass } from '../../../cli/class/history/state.ts'
+import { contentHash } from '../../../cli/class/submissions/lab-submission.ts'
+import { sheetOf } from '../support/exam-sheets.ts'
+import { call } from '../support/peerlab.ts'
+import { UploadingClass } from '../support/uploading-class.ts'
+
+/** Ann's overwritten upload earns 20 points, and her late one 15. Bob has 10. */
+async function classWithResubmission(roster?: string): Promise<UploadingClass> {
+  const runs = new UploadingClass()
+  if (roster) runs.setRoster(roster)
+  await runs.download({ ann: [8, 'deliver once'], bob: [8, 'once'] })
+  await runs.download({ ann: [14, 'deliver spread'], bob: [8, 'once'] })
+  return runs
+}
+
+it.each(['one upload', 'every upload'])(
+  'brings back the same gradebook and page after withdrawing %s',
+  async (which) => {
+    const runs = await classWithResubmission()
+    const readOutputs = () => ['gradebook.csv', 'week/gradebook.csv', 'index.html'].map((path) => runs.read(path))
+    const before = readOutputs()
+    const option = which === 'one upload' ? ['--upload', runs.uploads['ann: deliver once']] : []
+    const { stdout } = await runs.withdraw('ann', ...option)
+    await runs.gradeFile()
+    expect(runs.weekScores).toEqual(['15', '10'])
+    await runs.paste('restore', stdout)
+    expect(readOutputs()).toEqual(before)
+    // A numbered directory would mean that we took our own outputs for the instructor's edits.
+    expect(readdirSync(runs.path('grades/backups'))).toEqual(['before-restore-1', 'before-withdraw-1'])
+  },
+)
+
+it('takes back a later manual grade, which its own backup keeps', async () => {
+  const runs = await classWithResubmission()
+  const withdrawal = await runs.withdraw('ann')
+  await runs.set('bob', '50')
+  const restoration = await runs.paste('restore', withdrawal.stdout)
+  expect(runs.weekScores).toEqual(['20', '10'])
+  await runs.paste('restore', restoration.stdout)
+  expect(runs.weekScores).toEqual(['0', '50'])
+})
+
+it("replaces a grade that was uploaded after the withdrawal, instead of taking it for the instructor's", async () => {
+  const canvas = (ann = ''): string =>
+    `Student,ID,Section,Gossip (1)\nPoints Possible,,,100\nAnn,ann,A,${ann}\nBob,bob,A,\n`
+  const runs = await classWithResubmission(canvas())
+  const { stdout } = await runs.withdraw('ann', '--upload', runs.uploads['ann: deliver once'])
+  runs.setRoster(canvas('15'))
+  await runs.paste('restore', stdout)
+  await runs.gradeFile()
+  expect(runs.weekScores).toEqual(['20', '10'])
+})
+
+it('brings back an oral exam sheet, which goes only with the upload that it quotes', async () => {
+  const runs = await classWithResubmission()
+  const hash = contentHash(readStoredClass(runs.out).uploads[0])
+  const work = [{ lab: '03-gossip', submission: 'ann', hash }]
+  const sheet = { ...sheetOf({ id: 'ann', name: 'Ann Ash', email: '' }, 'AAAAAA'), work }
+  const sheets = oralSheets(runs.out)
+  sheets.save(sheet)
+  await runs.withdraw('ann', '--upload', runs.uploads['ann: deliver spread'])
+  expect(sheets.all()).toEqual([sheet])
+  const { stdout } = await runs.withdraw('ann', '--upload', runs.uploads['ann: deliver once'])
+  expect(sheets.all()).toEqual([])
+  await runs.paste('restore', stdout)
+  expect(sheets.all()).toEqual([sheet])
+})
+
+it.each(['grades', 'grades/backups/before-withdraw-9'])("rejects %s, which isn't a backup", async (path) => {
+  const runs = await classWithResubmission()
+  const { code, stderr } = await call(['class', 'restore', runs.path(path)])
+  expect([code, stderr.split('\n')[0]]).toEqual([2, `Error: There's no backup of a class in "${runs.path(path)}".`])
+})
