@@ -4,6 +4,7 @@ import { pageStyle } from '../../shared/page-style.ts'
 export const classPageStyle = `${pageStyle}
 .answer { padding-left: 14px; white-space: nowrap; }
 .uploads td { white-space: normal; }
+.history td:first-child { white-space: normal; }
 .review div div + div { margin-top: 4px; }
 @media screen and (max-width: 720px) {
   .wide table.grades { min-width: 0; font-size: 14px; }
