@@ -11,6 +11,9 @@ import { missingSubmissionQuestion } from './grades/unclear-uploads.ts'
 import {
   describeReview,
   describeUngraded,
+  isResubmission,
+  needsResubmissionAdvice,
+  resubmissionAdvice,
   reviewAdvice,
   setCommand,
   timeAdvice,
@@ -32,7 +35,8 @@ const maxListed = 30
 export function printQuestions(output: Output, grades: ClassGrades, term: QuestionedTerm, folder: string): void {
   // Over a term, nearly every student loses some points.
   const lowGrades = term.settings.hasTermGrade ? [] : otherLowGrades(grades)
-  for (const line of [...lowGrades, ...reviewLines(grades, folder), ...timeLines(grades, folder)]) output.line(line)
+  const lists = [lowGrades, resubmissionLines(grades, folder), reviewLines(grades, folder), timeLines(grades, folder)]
+  for (const line of lists.flat()) output.line(line)
   if (!term.settings.anyway && grades.reviews.some(({ isQuestion }) => isQuestion))
     process.exitCode ??= exitCodes.checksFailed
   printOpenQuestions(output, grades, term, folder)
@@ -63,6 +67,13 @@ function otherLowGrades({ all, reviews }: ClassGrades): string[] {
     : [`Below full points because of failed, missing, or late work: ${formatNames(names, maxListed)}.`]
 }
 
+function resubmissionLines({ reviews }: ClassGrades, folder: string): string[] {
+  if (!needsResubmissionAdvice(reviews)) return []
+  const items = reviews.filter(isResubmission).map((review) => itemLines(describeReview(review, folder)))
+  const heading = items.length === 0 ? [] : [`A resubmission would explain ${formatCount(items.length, 'grades')}:`]
+  return [...resubmissionAdvice, ...heading, ...listLines(items)]
+}
+
 function reviewLines({ reviews }: ClassGrades, folder: string): string[] {
   const low = reviews.filter(({ timeKey }) => timeKey === undefined)
   if (low.length === 0) return []
@@ -74,7 +85,7 @@ function reviewLines({ reviews }: ClassGrades, folder: string): string[] {
 }
 
 function timeLines({ reviews, earlierReviews = [] }: ClassGrades, folder: string): string[] {
-  const times = reviews.filter(({ timeKey }) => timeKey !== undefined)
+  const times = reviews.filter((each) => each.timeKey !== undefined && !isResubmission(each))
   const names = formatNames([...new Set(earlierReviews.map(({ student }) => displayName(student)))], maxListed)
   const earlier = names === '' ? [] : [`Listed for review earlier, and unchanged (see index.html): ${names}.`]
   if (times.length === 0) return earlier

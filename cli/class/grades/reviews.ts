@@ -29,8 +29,12 @@ export interface Review {
   readonly timeKey?: string
   /** The IDs of the uploads whose stored time it compares with the files. */
   readonly uploadIds?: readonly string[]
-  /** The lab or assignment for the `class withdraw` command that its last reason refers to. */
-  readonly withdraw?: string
+  /** Set if it asks for an untimed upload's time. */
+  readonly needsTime?: true
+  /** The ID of the upload to withdraw if it isn't the student's work. */
+  readonly withdraw?: string | undefined
+  /** How many of its reasons an ordinary resubmission would explain. Default: none. */
+  readonly resubmissionExplains?: 'all' | 'some' | undefined
 }
 
 /** Its `labSubmissions` include the earlier versions. */
@@ -60,7 +64,8 @@ function reviewLab(student: Student, grade: LabGrade, work: CountedWork, inputs:
   const doubts = inputs.untimed
     .filter((each) => each.lab === lab)
     .flatMap((each) => describeUntimed(each, inputs.settings.timeZone))
-  if (doubts.length > 0) return [{ student, lab, grade, reasons: [...new Set(doubts)], isQuestion: true }]
+  if (doubts.length > 0)
+    return [{ student, lab, grade, reasons: [...new Set(doubts)], isQuestion: true, needsTime: true }]
   if (isFull) return []
 
   const skipped = counted === undefined ? [] : skippedIn(counted)

@@ -1,9 +1,10 @@
 import { safeLine } from '../../../shared/safe-text.ts'
-import { formatArgument } from '../../shared/format.ts'
+import { withdrawCommand } from '../outputs/review-list.ts'
 import { displayName, type Identity, type Student } from '../roster/student.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import { countedLabSubmissions } from '../term/lab-grades.ts'
 import type { ScoredAssignment } from '../term/scored-assignment.ts'
+import { uploadId } from './upload-ids.ts'
 
 /** Returns lines that ask about each student, assignment, and upload that could be either renamed or new. */
 export function renameQuestions(term: StoredTerm, out: string): string[] {
@@ -18,11 +19,16 @@ function swapQuestions(term: StoredTerm, out: string): string[] {
     owners.map((each) => `  ${lab}: ${safeLine(displayName(each), 150)}`),
   )
   if (items.length === 0) return []
+  const commands = disputed.flatMap((upload) => {
+    const owner = upload.owners?.[0]
+    return owner ? `  ${withdrawCommand(owner, upload.lab, uploadId(upload), out)}` : []
+  })
   return [
     "These students' uploads now have each other's earlier code, so they and their groups have no grades:",
     ...new Set(items),
-    `If the earlier uploads were misnamed, run this for each one, and grade again: npx peerlab class withdraw <student> <lab> --out ${formatArgument(out)}`,
     'If they resubmitted, put the name of each one\'s upload in the roster\'s "submission" column, and the best version counts.',
+    'If the earlier uploads were misnamed, withdraw them with these commands, which make a backup, and grade again:',
+    ...new Set(commands),
   ]
 }
 

@@ -34,9 +34,8 @@ export function historySection(rows: readonly UploadRow[], timeZone: string | un
   return html`<h2 id="history">Stored uploads</h2>
     <p class="soft">
       A student’s best stored upload counts, even if your files no longer have it. To change an upload’s time, grade
-      again with <code>--set-time ID="YYYY-MM-DD HH:MM"</code>. To delete all of a student’s uploads for a lab, run
-      <code>npx peerlab class withdraw STUDENT LAB --out RESULTS_DIRECTORY</code>, and grade again to read what your
-      files still have.
+      again with <code>--set-time ID="YYYY-MM-DD HH:MM"</code>. To delete a wrong upload, run
+      <code>npx peerlab class withdraw STUDENT --upload ID --out RESULTS_DIRECTORY</code>, which makes a backup first.
     </p>
     <div>${labs}</div>`
 }

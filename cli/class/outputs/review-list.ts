@@ -16,29 +16,53 @@ export interface ReviewItem {
   readonly reasons: readonly string[]
   /** The commands that settle it. */
   readonly commands: readonly string[]
+  /** Set if it probably needs no action. */
+  readonly isRoutine?: boolean
 }
 
 export const timeAdvice =
   'Put quotes around a TIME that has spaces. If a whole file of times was wrong, grade again with --reset-times <assignment>.'
 
+/** Comes once, before the entries that a resubmission would explain. */
+export const resubmissionAdvice = [
+  "A resubmission needs no action: a student's best upload counts, even if today's files no longer have it.",
+  'Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup.',
+  'If only its time is wrong, grade again with --set-time ID="TIME".',
+]
+
+/** Whether an entry needs no action if the student resubmitted. */
+export function isResubmission({ resubmissionExplains }: Review): boolean {
+  return resubmissionExplains === 'all'
+}
+
+export function needsResubmissionAdvice(reviews: readonly Review[]): boolean {
+  return reviews.some(({ resubmissionExplains }) => resubmissionExplains !== undefined)
+}
+
 /** @param isAboutFiles whether a change to the download could raise one of the grades */
 export function reviewAdvice(isAboutFiles: boolean): string {
-  const advice = 'A grade stands unless you run the command under it, with the points that you decide on.'
+  const advice = 'A grade stands unless you run the "class set" command under it, with the points that you decide on.'
   if (!isAboutFiles) return advice
   return `${advice} To have Peerlab grade work that it skipped or couldn't run, fix the files in the download and grade again.`
 }
 
 /** @param folder the results directory, as the commands should refer to it */
 export function describeReview(review: Review, folder: string): ReviewItem {
-  const { student, lab, grade, reasons, timeKey, withdraw } = review
-  const item = { student, reasons: reasons.map((reason) => fullLine(reason)) }
-  if (grade === undefined) return { ...item, status: `${lab}: affects only the medal`, commands: [] }
-  const uploadCommands = withdraw ? [withdrawCommand(student, withdraw, folder)] : []
-  return {
-    ...item,
-    status: `${lab}: ${grade.score === null ? 'no grade yet' : `${formatNumber(grade.score)} of ${grade.max} points`}`,
-    commands: timeKey === undefined ? [setCommand(student, lab, folder)] : uploadCommands,
+  const { student, lab, grade, timeKey, withdraw } = review
+  const reasons = review.reasons.map((reason) => fullLine(reason))
+  if (grade === undefined) return { student, reasons, status: `${lab}: affects only the medal`, commands: [] }
+  const isRoutine = isResubmission(review)
+  const commands: string[] = []
+  if (withdraw !== undefined) {
+    if (!isRoutine)
+      reasons.push(
+        `keep upload ${withdraw} if it's the student's own work, and withdraw it only if it's the wrong file`,
+      )
+    commands.push(withdrawCommand(student, lab, withdraw, folder))
   }
+  if (timeKey === undefined) commands.push(setCommand(student, lab, folder))
+  const score = grade.score === null ? 'no grade yet' : `${formatNumber(grade.score)} of ${grade.max} points`
+  return { student, reasons, status: `${lab}: ${score}`, commands, isRoutine }
 }
 
 /** Describes a student who has no grade, because of a question or because this machine couldn't grade their work. */
@@ -61,19 +85,33 @@ export function describeUngraded(grade: StudentGrade, folder: string): ReviewIte
   }
 }
 
-/** Returns null if no grade needs attention. */
-export function reviewSection({ all, reviews, earlierReviews = [] }: ClassGrades, folder: string): Markup | null {
-  const ungraded = all.map((grade) => describeUngraded(grade, folder)).filter(({ commands }) => commands.length > 0)
-  const items = [...ungraded, ...reviews.map((review) => describeReview(review, folder))]
-  const earlier = earlierReviews.map((review) => renderItem(describeReview(review, folder)))
+/** Is empty if no grade needs attention. */
+export function reviewSection({ all, reviews, earlierReviews = [] }: ClassGrades, folder: string): Markup {
+  const renderPanel = (entries: readonly Review[]): Markup | null =>
+    entries.length === 0
+      ? null
+      : html`<div class="panel">${entries.map((review) => renderItem(describeReview(review, folder)))}</div>`
+  const advice = html`<p class="soft">${resubmissionAdvice.join(' ')} Run the commands in Peerlab’s directory.</p>`
+  const resubmissions = needsResubmissionAdvice(reviews)
+    ? html`<h2 id="resubmissions">Likely resubmissions</h2>
+        ${advice} ${renderPanel(reviews.filter(isResubmission))}`
+    : null
+  const earlierAdvice = resubmissions === null && needsResubmissionAdvice(earlierReviews) ? advice : null
   const folded =
-    earlier.length === 0
+    earlierReviews.length === 0
       ? null
       : collapsed(
-          `Listed for review earlier, and unchanged (${earlier.length})`,
-          html`<div class="panel">${earlier}</div>`,
+          `Listed for review earlier, and unchanged (${earlierReviews.length})`,
+          html`${earlierAdvice}${renderPanel(earlierReviews)}`,
         )
-  if (items.length === 0) return folded
+  const others = reviews.filter((each) => !isResubmission(each))
+  return html`${resubmissions}${renderGradesToReview(all, others, folder)}${folded}`
+}
+
+function renderGradesToReview(all: ClassGrades['all'], reviews: readonly Review[], folder: string): Markup | null {
+  const ungraded = all.map((grade) => describeUngraded(grade, folder)).filter(({ commands }) => commands.length > 0)
+  const items = [...ungraded, ...reviews.map((review) => describeReview(review, folder))]
+  if (items.length === 0) return null
   const isAboutFiles = ungraded.length > 0 || reviews.some((each) => each.isAboutFiles)
   const hasSetCommand = ungraded.length > 0 || reviews.some(({ timeKey }) => timeKey === undefined)
   const advice = hasSetCommand ? reviewAdvice(isAboutFiles) : 'A grade stands unless you change it.'
@@ -83,15 +121,14 @@ export function reviewSection({ all, reviews, earlierReviews = [] }: ClassGrades
     : 'These students may have done better than their grades show.'
   return html`<h2 id="review">Grades to review (${items.length})</h2>
     <p class="soft">${finding} ${advice} Run the commands in Peerlab’s directory.</p>
-    <div class="panel">${items.map(renderItem)}</div>
-    ${folded}`
+    <div class="panel">${items.map(renderItem)}</div>`
 }
 
-function renderItem({ student, status, reasons, commands }: ReviewItem): Markup {
+function renderItem({ student, status, reasons, commands, isRoutine }: ReviewItem): Markup {
   return html`<div class="review">
     <div>
       <a href="reports/${studentFileName(student.id)}.html">${displayName(student)}</a>
-      <div class="warn">${status}</div>
+      <div class="${isRoutine ? 'soft' : 'warn'}">${status}</div>
     </div>
     <div>
       ${reasons.map((reason) => html`<div>${reason}</div>`)} ${commands.map((command) => html`<code>${command}</code>`)}
@@ -104,8 +141,8 @@ export function setCommand({ id }: Pick<Student, 'id'>, lab: string, folder: str
   return `npx peerlab class set ${shellQuote(id)} ${shellQuote(lab)} POINTS --why "reviewed" --out ${shellQuote(folder)}`
 }
 
-function withdrawCommand({ id }: Student, lab: string, folder: string): string {
-  return `npx peerlab class withdraw ${shellQuote(id)} ${shellQuote(lab)} --out ${shellQuote(folder)}`
+export function withdrawCommand({ id }: Pick<Student, 'id'>, lab: string, upload: string, folder: string): string {
+  return `npx peerlab class withdraw ${shellQuote(id)} ${shellQuote(lab)} --upload ${upload} --out ${shellQuote(folder)}`
 }
 
 /** Student names are untrusted, so this removes the characters that a shell would interpret inside double quotes. */

@@ -5,8 +5,8 @@ import { labCodeHasher } from '../grades/lab-code.ts'
 import type { Review } from '../grades/reviews.ts'
 import { setTimeOption, uploadId } from '../history/upload-ids.ts'
 import { shellQuote } from '../outputs/review-list.ts'
-import { uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
-import { isConfirmed, timeOf } from '../submissions/upload.ts'
+import { workKey, type LabSubmission } from '../submissions/lab-submission.ts'
+import { hasGivenTime, isConfirmed, isGiven, timeOf, unknownTime } from '../submissions/upload.ts'
 import type { StoredTerm } from './assignment.ts'
 import { withoutHistory } from './build-term.ts'
 import { describeTime } from './format-time.ts'
@@ -74,38 +74,52 @@ function findCauses({ actual, other }: Difference): LabSubmission[] {
 }
 
 function toReview(difference: Difference, causes: readonly LabSubmission[], timeZone: string | undefined): Review {
-  const { assignment, student, actual, other } = difference
+  const { student, actual, other } = difference
   const { grade, work } = actual
   const { lab, versions = [] } = work
-  const canReset = versions.length > 0 && versions.every((each) => !each.isOverwritten && !each.hasStaleFiles)
-  // Withdrawing one lab keeps the uploads that only have work for the others, and one of those may hold the time.
-  const scope = assignment.labs.length > 1 && causes.some(sharesTime) ? assignment.name : lab
-  const step = canReset
-    ? `grade again with --reset-times ${shellQuote(`${lab}:${student.id}`)}`
-    : "as when you graded the wrong code, delete the student's stored uploads with this command, and grade again"
-  const reasons = [
-    `today's files alone would give ${describeScores(difference)}`,
-    ...causes.filter((each) => versions.includes(each)).flatMap((each) => describeCause(each, timeZone)),
-    `to count only today's files, ${step}`,
-  ]
   const uploadIds = causes.map(uploadId)
   const timeKey = ['files', lab, ...uploadIds, grade.score, other.grade.score].join(' ')
-  return { student, lab, grade, reasons, isQuestion: false, timeKey, uploadIds, ...(!canReset && { withdraw: scope }) }
+
+  // An untimed upload isn't among the versions, and is only worth naming if there's no other cause.
+  const counted = causes.filter((each) => versions.includes(each))
+  const named = counted.length > 0 ? counted : causes
+  const isResubmission = named.every((each) => each === work.upload && mayBeResubmitted(each))
+  const overwritten = named.find((each) => each === work.upload && each.isOverwritten)
+  const canReset = versions.length > 0 && versions.every((each) => !each.isOverwritten && !each.hasStaleFiles)
+  const reasons = [`today's files alone would give ${describeScores(difference)}`]
+  for (const upload of named) {
+    reasons.push(describeCause(upload, timeZone))
+    if (canReset || (isResubmission && upload === overwritten)) continue
+    reasons.push(`to correct or confirm its time, grade again with ${setTimeOption(upload)}`)
+  }
+  if (canReset) {
+    const option = `--reset-times ${shellQuote(`${lab}:${student.id}`)}`
+    reasons.push(`if the stored time is a mistake, discard it: grade again with ${option}`)
+  }
+  return {
+    student,
+    lab,
+    grade,
+    reasons,
+    isQuestion: false,
+    timeKey,
+    uploadIds,
+    withdraw: overwritten && uploadId(overwritten),
+    resubmissionExplains: isResubmission ? 'all' : undefined,
+  }
 }
 
-/** If the files have a cause's code and time, then the difference is about which upload that time belongs to. */
-function sharesTime(cause: LabSubmission): boolean {
-  return !cause.isOverwritten && timeOf(cause).at === cause.shownTime?.at
+/** A resubmission can't be earlier than the upload that it replaced. File dates are too unreliable to show that. */
+function mayBeResubmitted(upload: LabSubmission): boolean {
+  const { shownTime = unknownTime } = upload
+  return !hasGivenTime(upload) || !isGiven(shownTime) || shownTime.at >= upload.firstSubmitted.at
 }
 
-function describeCause(upload: LabSubmission, timeZone: string | undefined): string[] {
+function describeCause(upload: LabSubmission, timeZone: string | undefined): string {
   const describe = (at: number | null = null): string => (at === null ? 'an unknown time' : describeTime(at, timeZone))
-  const listedTime = sharesTime(upload)
-    ? 'also give that time to another upload'
-    : `say ${describe(upload.shownTime?.at)}`
-  const inFiles = upload.isOverwritten ? "don't have that code" : listedTime
-  return [
-    `"${uploadName(upload)}" is stored as submitted at ${describe(timeOf(upload).at)}, but the files ${inFiles}`,
-    `if that's the right code, you can correct or confirm its time: grade again with ${setTimeOption(upload)}`,
-  ]
+  const { at } = timeOf(upload)
+  const stored = `upload ${uploadId(upload)} is stored as submitted at ${describe(at)}`
+  if (upload.isOverwritten) return `${stored}, but the files don't have that code`
+  if (at === upload.shownTime?.at) return `${stored}, but the files also give that time to another upload`
+  return `${stored}, but the files say ${describe(upload.shownTime?.at)}`
 }

@@ -14,6 +14,7 @@ import { gradeScored, type GradedScores } from './scored-grades.ts'
 import type { SettleGrade } from './spend-late-days.ts'
 import type { AssignmentGrade, TermResults } from './term-results.ts'
 import {
+  groupReviews,
   mergeReviews,
   review,
   reviewAbsences,
@@ -44,7 +45,7 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
   const final = exportGrades(stored, report, platform, gradeAndCompare)
   const automatic = gradeTerm({ ...stored, manualGrades: [] }, report)
   const previous = new Map(stored.history.students)
-  const reviews = mergeReviews([
+  const reviews = [
     ...final.grades.reviews,
     ...final.rows.flatMap((row, i) => [
       ...reviewDecreases(row, previous.get(row.student.id), final.term),
@@ -54,13 +55,16 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
       ...reviewUncounted(row, platform.uncounted),
     ]),
     ...final.assignments.flatMap(reviewGroups),
-  ])
+  ]
   const relevant = reviews.filter((each) => !stored.assignments.some((assignment) => excuses(assignment, each)))
   const timeReviews = new Map(
     final.grades.all.map((row) => [row.student.id, trackTimeReviews(row, relevant, previous.get(row.student.id))]),
   )
-  const listed = relevant.filter(({ student, timeKey }) => !timeKey || timeReviews.get(student.id)?.[timeKey])
-  const earlierReviews = relevant.filter((each) => !listed.includes(each))
+  const isListed = ({ student, timeKey }: Review): boolean =>
+    !timeKey || timeReviews.get(student.id)?.[timeKey] === true
+  const byGrade = groupReviews(relevant)
+  const listed = byGrade.filter((all) => all.some(isListed)).map(mergeReviews)
+  const earlierReviews = byGrade.filter((all) => !all.some(isListed)).map(mergeReviews)
   const reportOn = codeReportFinder(stored, report)
   const uploadRows = final.assignments.flatMap((each) => listUploadRows(stored, each, reportOn))
   return { ...final, timeReviews, uploadRows, grades: { ...final.grades, reviews: listed, earlierReviews } }

@@ -83,7 +83,12 @@ export function withFindings({ assignment, grades }: GradedAssignment, findings:
   })
   const isRepeated = ({ student, uploadIds = [] }: Review): boolean =>
     uploadIds.some((id) => byStudent.get(student.id)?.some(({ review }) => review?.uploadIds?.includes(id)))
-  const reviews = [...grades.reviews.filter((each) => !isRepeated(each)), ...own.flatMap(({ review }) => review ?? [])]
+  // Until every upload has its time, comparing the uploads with the files says nothing about the right grade.
+  const isPremature = ({ student, lab, uploadIds }: Review): boolean =>
+    uploadIds !== undefined &&
+    grades.reviews.some((each) => each.needsTime && each.student.id === student.id && each.lab === lab)
+  const found = own.flatMap(({ review }) => review ?? []).filter((each) => !isPremature(each))
+  const reviews = [...grades.reviews.filter((each) => !isRepeated(each)), ...found]
   return { assignment, grades: { ...grades, all, reviews } }
 }
 

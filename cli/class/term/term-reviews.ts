@@ -162,12 +162,19 @@ function isAheadByLateDays(better: MemberGrade, own: MemberGrade): boolean {
   return (better.part.lateDays ?? 0) > (own.part.lateDays ?? 0)
 }
 
-/** Joins the reviews of each grade into one. */
-export function mergeReviews(reviews: readonly Review[]): Review[] {
-  const byGrade = Map.groupBy(reviews, ({ student, lab, timeKey }) => JSON.stringify([student.id, lab, timeKey]))
-  return [...byGrade.values()].map((all) => ({
-    ...all[0]!,
+/** Groups the reviews by student and lab. */
+export function groupReviews(reviews: readonly Review[]): Review[][] {
+  return [...Map.groupBy(reviews, ({ student, lab }) => JSON.stringify([student.id, lab])).values()]
+}
+
+/** Joins one grade's reviews into one entry. It only counts as a review of times if all of them are. */
+export function mergeReviews(all: readonly Review[]): Review {
+  const explained = all.filter(({ resubmissionExplains }) => resubmissionExplains !== undefined)
+  return {
+    ...(all.find(({ timeKey }) => timeKey === undefined) ?? all[0]!),
     reasons: all.flatMap(({ reasons }) => reasons),
     isQuestion: all.some(({ isQuestion }) => isQuestion),
-  }))
+    withdraw: all.find(({ withdraw }) => withdraw !== undefined)?.withdraw,
+    ...(explained.length > 0 && { resubmissionExplains: explained.length === all.length ? 'all' : 'some' }),
+  }
 }

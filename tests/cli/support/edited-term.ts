@@ -84,7 +84,7 @@ async function gradeUntilSettled(run, maxSteps: number, postpones = false): Prom
     const entries = readEntries(model, output)
     const judged = model.enrolled.filter((student) => !model.hasSlip(student))
     if (asksAboutNames) {
-      const named = entries.filter(({ text, isQuestion }) => isQuestion || text.includes('--set-time'))
+      const named = entries.filter(({ text, isQuestion }) => isQuestion || /--set-time|is stored as/.test(text))
       if (!hasStopped) checkGrades(run, without(judged, named), output, true)
       if (directory.withdrawSwapped(output)) continue
       asked.push(...(output.match(/^\S+(?=: Peerlab can't tell|: The answers in)/gm) ?? []))

@@ -4,6 +4,9 @@ import { uploadId } from '../../../cli/class/history/upload-ids.ts'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
 import { dateOf, hourOf } from './term-directory.ts'
 
+/** Matches a line about a stored upload, or a finding and its `--set-time` option. */
+const namedUpload = /^ +upload (\w+) is stored.*|^.*\n.*--set-time (\w+)=.*/gm
+
 /** Returns the students that the review list and the questions name, each with the lines under their name. */
 export function readEntries(model, output: string) {
   const entries = output.matchAll(/^ {2}\S.* \((\d+)\), (.*)\n((?: {4}.*\n)+)/gm)
@@ -13,6 +16,7 @@ export function readEntries(model, output: string) {
       work?.labs.some((lab) => (status.includes(':') ? status : text).includes(lab)),
     ),
     isQuestion: status === 'no grade yet' || /its time (?:is|was)/.test(text),
+    status,
     text,
   }))
 }
@@ -25,7 +29,7 @@ export function followAdvice({ model, directory }, entries) {
     return {}
   }
   const named = entries.flatMap((entry) =>
-    Array.from(entry.text.matchAll(/.*\n.*--set-time (\w+)=.*/g), (match) => [entry, ...match]),
+    Array.from(entry.text.matchAll(namedUpload), ([advice, stored, timed]) => [entry, advice, stored ?? timed]),
   )
   const { uploads = [] } = named.length > 0 ? readStoredClass(directory.at(directory.names.results)) : {}
   const options = { setTime: new Set(), resetTimes: new Set() }
@@ -37,8 +41,8 @@ export function followAdvice({ model, directory }, entries) {
     const versions = assignment.work.shown.versions([owner], upload.lab)
     const same = versions.filter(({ version }) => upload.files[0].text.includes(version))
     // That code shouldn't count at any time.
-    if (same.length === 0 && text.includes('class withdraw')) {
-      directory.withdraw(upload.owners[0].id, upload.lab)
+    if (same.length === 0 && text.includes(`--upload ${id}`)) {
+      directory.withdraw(text)
       return {}
     }
     const trueHour = Math.min(...same.map((each) => each.trueHour))
@@ -46,7 +50,7 @@ export function followAdvice({ model, directory }, entries) {
     if (!isQuestion && hourOf(upload.firstSubmitted.at) === trueHour) continue
     // An edit to the files changes the IDs, so it gets a run of its own.
     if (advice.includes('update the time') && model.updateTimes(assignment, owner)) return {}
-    const [, inFiles, reset] = /files say (.*)\n.*\n.*--reset-times (\S+)/.exec(text) ?? []
+    const [, inFiles, reset] = /files say (.*)\n.*--reset-times (\S+)/.exec(text) ?? []
     if (hourOf(Date.parse(inFiles)) === trueHour) options.resetTimes.add(reset)
     else options.setTime.add(`${id}=${dateOf(trueHour).toISOString()}`)
   }

@@ -96,19 +96,22 @@ export class ClassDirectory {
     this.#model.tell({ assignment: i, student, what: `gets a manual grade of ${10 * tenths}%` })
   }
 
-  withdraw(student: string, lab: string): void {
-    withdraw(captureOutput().context, { student, lab, out: this.at(this.names.results) })
+  /** Runs the first `class withdraw` command in a text, if there is one, and returns its arguments. */
+  withdraw(text: string) {
+    const request = /class withdraw (?<student>\w+) (?<lab>\S+) --upload (?<upload>\w+)/.exec(text)?.groups
+    if (request === undefined) return undefined
+    withdraw(captureOutput().context, { ...request, out: this.at(this.names.results) })
+    this.#model.tell({ what: `== Withdraw upload ${request.upload}` })
+    return request
   }
 
   /** Answers the questions about swapped uploads, and returns whether there were any. */
   withdrawSwapped(output: string): boolean {
-    const [, lab, student] = /each other's earlier code.*\n +(\S+): .*\((\w+)\)/.exec(output) ?? []
-    if (student === undefined) return false
-    this.withdraw(student, lab)
+    const [, question] = output.split("each other's earlier code")
+    if (question === undefined) return false
+    const { lab } = this.withdraw(question)
     const { work } = this.#model.assignments.find((each) => each.work.labs.includes(lab))
     assert(work.hasSwapped, 'Peerlab asked about uploads that were never swapped.')
-    // Withdrawn work takes its stored owner with it, so the files have to give it again.
-    for (const each of this.#model.enrolled) work.downloads[0].labels[each] = undefined
     return true
   }
 

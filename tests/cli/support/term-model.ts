@@ -157,7 +157,7 @@ export class TermModel {
   /** Applies a student's upload, or something that the instructor does with the downloads. */
   takeStep(assignment: number, step): void {
     const { work } = this.assignments[assignment]
-    // Answering the question about swapped uploads withdraws the student's other versions too.
+    // The model doesn't follow a student's later uploads through a swap.
     if (work.hasSwapped || this.#isSwappingDownloads) return
     const what = {
       upload: () => this.enrolled.includes(step.student) && work.upload(step, (this.#hour += step.hoursLater)),

@@ -64,16 +64,15 @@ it.each(['none', { rate: '10%/day' }])('reports replaced code until it is withdr
   const week = new Week({ late: rule })
   await week.download('1001/gossip.ts').grade(typed(onTime))
   const result = await week.download('1001/gossip.ts', 'deliver').grade(typed(onTime))
+  const [, upload] = /--upload (\w+)/.exec(result.output)
   expect([result.exitCode, result.score, ...reasonsIn(result)]).toEqual([
     0,
     '25',
     "today's files alone would give 10 points instead of 25",
-    `"1001" is stored as submitted at ${onTime} UTC, but the files don't have that code`,
-    `if that's the right code, you can correct or confirm its time: grade again with --set-time ${printedTime(result)}`,
-    "to count only today's files, as when you graded the wrong code, delete the student's stored uploads with this command, and grade again",
-    `npx peerlab class withdraw 1001 03-gossip --out "${week.runs.out}"`,
+    `upload ${upload} is stored as submitted at ${onTime} UTC, but the files don't have that code`,
+    `npx peerlab class withdraw 1001 03-gossip --upload ${upload} --out "${week.runs.out}"`,
   ])
-  await week.runs.run((context) => withdraw(context, { student: '1001', lab: '03-gossip', out: week.runs.out }))
+  await week.runs.run((context) => withdraw(context, { student: '1001', upload, out: week.runs.out }))
   expect(await week.grade(typed(onTime))).toMatchObject({ score: '10', remarks: '' })
 })
 
@@ -154,12 +153,34 @@ it('reports a late time for code whose file date was on time', async () => {
   expect((await week.grade(typed(late))).output).toContain(`the same code had a file date of ${onTime} UTC`)
 })
 
+it('reports an overwritten version that would earn more if its file date were earlier', async () => {
+  const week = new Week().download('1001/gossip.ts')
+  utimesSync(week.runs.path('in/1001/gossip.ts'), 0, new Date(`${late}Z`))
+  await week.grade(typed(''), { anyway: true })
+  const result = await week.download('1001/gossip.ts', 'deliver once').grade(typed(onTime))
+  expect(reasonsIn(result)).toEqual([
+    `an overwritten version of "1001" would earn more, but counts as submitted at ${late} UTC`,
+    `if it was submitted earlier, grade again with --set-time ${printedTime(result)}`,
+  ])
+})
+
+it("reports a stored time that can't be checked, because the files have another upload's", async () => {
+  const week = new Week()
+  await week.download('1001/gossip.ts', 'deliver').grade(typed('2026-11-08 10:00'))
+  await week.download('1001/gossip.ts').grade(typed(onTime))
+  const result = await week.download('1001/gossip.ts', 'spread once').grade(typed('2026-11-08 10:00'))
+  expect(reasonsIn(result)).toEqual([
+    `"1001" counts as submitted at ${onTime} UTC, as recorded earlier, but the files say 2026-11-08 10:00 UTC`,
+    `to correct or confirm that time, grade again with --set-time ${printedTime(result)}`,
+  ])
+})
+
 it('keeps a time on the review list when other grades are imported', async () => {
   const week = new Week().download(moodleFile)
   for (const time of [onTime, late]) await week.grade(worksheet(time))
   writeFiles(week.runs.path(''), { 'talk.csv': 'id,grade\n1001,7' })
   const { output } = await week.grade(worksheet(late), {}, { talk: { grades: 'talk.csv', outOf: 10 } })
-  expect(output).toContain('review 1 grade that may be wrong')
+  expect(output).toContain('A resubmission would explain 1 grade:')
 })
 
 it('takes back a cleared time after its upload has left the download', async () => {
