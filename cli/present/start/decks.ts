@@ -27,9 +27,11 @@ export function resolveDeck(module: string | undefined): Deck {
 function wholeCourse(): Deck {
   const path = join(projectRoot, 'slides', 'course.md')
   if (existsSync(path)) return { id: 'course', path, root: projectRoot, isBuiltIn: true }
+  // Checking out a directory that still exists would discard the edits to every deck in it.
+  const missing = existsSync(join(projectRoot, 'slides')) ? 'slides/course.md' : 'slides'
   throw new ExecutionError(
     `Can't find the slides at ${path}`,
-    isInstalled ? reinstallHint : 'To restore them, run: git checkout slides',
+    isInstalled ? reinstallHint : `To restore them, run: git checkout ${missing}`,
   )
 }
 

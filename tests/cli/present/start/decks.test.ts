@@ -1,10 +1,12 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import fs, { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { findDeck, readDecks, type Deck } from '../../../../cli/present/start/decks.ts'
+import { findDeck, readDecks, resolveDeck, type Deck } from '../../../../cli/present/start/decks.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
 import { findContents } from '../../../../course/modules/find-modules.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
+import { replace } from '../../support/fakes.ts'
 
 const ids = ['01-download', '03-gossip', '06a-libp2p', '10-gossip-attacks']
 const titles = ['Servers and peers', 'Gossip', 'Transports, and more', 'Spam and peers']
@@ -92,4 +94,12 @@ describe('deck lookup', () => {
       expect.objectContaining({ fix: expect.stringContaining('There are no decks yet') }),
     )
   })
+})
+
+it.each(['slides/course.md', 'slides'])('suggests checking out only %s if that is missing', (missing) => {
+  const { existsSync } = fs
+  replace(fs, { existsSync: (path: string) => !path.startsWith(join(projectRoot, missing)) && existsSync(path) })
+  expect(() => resolveDeck(undefined)).toThrow(
+    expect.objectContaining({ fix: `To restore them, run: git checkout ${missing}` }),
+  )
 })
