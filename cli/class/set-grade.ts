@@ -1,11 +1,12 @@
 import type { Context } from '../shared/context.ts'
 import { UsageError } from '../shared/failure.ts'
 import { formatArgument, formatNumber } from '../shared/format.ts'
-import { safeLine } from '../../shared/safe-text.ts'
+import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
 import { maxPoints } from '../grading/lab/manifest.ts'
 import { parseDecimal } from './class-file/values.ts'
 import { editClass, findStudent } from './edit-class.ts'
+import { onScale } from './grades/student-grade.ts'
 import { applyManualEdit } from './history/manual-edits.ts'
 import { writeOutputs } from './write-outputs.ts'
 import { displayName, listStudents } from './roster/student.ts'
@@ -55,7 +56,8 @@ export function setManualGrade(context: Context, request: SetGradeRequest, now =
     const edit = { student: student.id, lab }
     const grade =
       points === undefined ? undefined : { ...edit, points, outOf: target.max, why: requireReason(request.why), at }
-    if (grade !== undefined || stored.manualGrades.some((each) => each.student === student.id && each.lab === lab))
+    const replaced = stored.manualGrades.find((each) => each.student === student.id && each.lab === lab)
+    if (grade !== undefined || replaced !== undefined)
       state.store(applyManualEdit(stored, { ...edit, grade, times: [at] }))
     const { grades, term, rows, notes } = writeOutputs(state, folder, {
       replaceLabs: (id) => (id === student.id && points !== undefined ? [lab] : []),
@@ -67,6 +69,12 @@ export function setManualGrade(context: Context, request: SetGradeRequest, now =
     const action =
       points === undefined ? `removed the manual grade for ${lab}` : `set ${lab} to ${formatNumber(points)} points`
     output.line(`${safeLine(displayName(student))}: ${action}. Total: ${total}.`)
+    if (replaced !== undefined) {
+      const { points: before, why } = onScale(replaced, target.max)
+      output.line(
+        `That discards the earlier manual grade of ${formatNumber(before)}, with the reason "${fullLine(why)}".`,
+      )
+    }
     for (const line of notes) output.line(line)
     output.line(`Updated the gradebooks, summary, and student report in ${folder}.`)
   })

@@ -23,7 +23,7 @@ const minKeyBytes = 16
 export function readKey(file: string): Key {
   const fix =
     'If your class already has a key, find that file, because a new key changes the hidden tests.\n' +
-    `To generate a key, run: node -e "console.log(crypto.randomBytes(32).toString('hex'))" > ${formatArgument(file)}`
+    `To generate a key, which overwrites any file of that name, run: node -e "console.log(crypto.randomBytes(32).toString('hex'))" > ${formatArgument(file)}`
   const bytes = Buffer.from(decodeText(readInput(file, fileKinds.key, fix), 'utf-8').text.trim())
   if (bytes.length < minKeyBytes) {
     throw new UsageError(

@@ -164,7 +164,7 @@ export class ClassRosters {
       this.#file.path,
       line,
       `The class's roster has submission times or deadlines, but nothing says that they're for ${quote(name)}.`,
-      `Save them in a file for this assignment, and add it here, as in roster: ${name}.csv. Otherwise, remove those columns.`,
+      `Save them in a file for this assignment, and add it here, as in roster: ${name}.csv. Otherwise, rename those columns.`,
     )
   }
 

@@ -21,7 +21,7 @@ export interface ReviewItem {
 }
 
 export const timeAdvice =
-  'Put quotes around a TIME that has spaces. If a whole file of times was wrong, grade again with --reset-times <assignment>.'
+  'Put quotes around a TIME that has spaces. If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good.'
 
 /** Comes once, before the entries that a resubmission would explain. */
 export const resubmissionAdvice = [

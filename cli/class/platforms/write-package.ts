@@ -38,7 +38,7 @@ export class OutputFolder {
       )
     }
     if (existsSync(this.path) && !isEmptyFolder(this.path)) {
-      throw new UsageError(`${this.path} already exists.`, 'Remove it, or choose another directory with --out.')
+      throw new UsageError(`${this.path} already exists.`, 'Rename it, or choose another directory with --out.')
     }
     this.#wrapErrors(() => rmdirSync(this.#createStagingDirectory()))
   }

@@ -94,7 +94,7 @@ function toReview(difference: Difference, causes: readonly LabSubmission[], time
   }
   if (canReset) {
     const option = `--reset-times ${shellQuote(`${lab}:${student.id}`)}`
-    reasons.push(`if the stored time is a mistake, discard it: grade again with ${option}`)
+    reasons.push(`if the stored time is a mistake, discard it for good: grade again with ${option}`)
   }
   return {
     student,

@@ -292,6 +292,15 @@ describe('class set', () => {
     expect((await set('bob', 'none')).out).toMatch(/^bob: removed the manual grade for 03-gossip\. Total: 10 of 100/)
   })
 
+  it.each(['50', 'none'])('prints the manual grade that %s replaces, because no file keeps it', async (points) => {
+    storeClass('marks', {}, { ann: 'failed', bob: 'passed' })
+    await set('ann', '33')
+    await set('bob', '77')
+    expect((await set('bob', points)).out.split('\n')[1]).toBe(
+      'That discards the earlier manual grade of 77, with the reason "shown".',
+    )
+  })
+
   it('fails while another process is grading the class', () => {
     const out = storeClass('marks', {}, { ann: 'failed' })
     const lock = Lock.acquire(join(out, stateFile), { operation: 'grading', onLost: () => undefined })

@@ -69,7 +69,7 @@ it("doesn't suggest a resubmission if the files have an earlier upload than the 
         to correct or confirm its time, grade again with --set-time 58a7ee20=TIME
         keep upload 58a7ee20 if it's the student's own work, and withdraw it only if it's the wrong file
         npx peerlab class withdraw ann 03-gossip --upload 58a7ee20 --out grades
-    A grade stands unless you change it. "Stored uploads" in index.html lists every upload. Put quotes around a TIME that has spaces. If a whole file of times was wrong, grade again with --reset-times <assignment>.
+    A grade stands unless you change it. "Stored uploads" in index.html lists every upload. Put quotes around a TIME that has spaces. If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good.
     "
   `)
 })
