@@ -63,7 +63,7 @@ export function withdraw(context: Context, request: WithdrawRequest): void {
     state.store(rest)
     state.discardUnusedResults()
     discardOralSheets(folder, selection.work, hash)
-    const { notes } = writeOutputs(state, folder)
+    const { notes } = writeOutputs(state, folder, { isWithdrawal: true })
     markReusable(backup, folder)
 
     out.line(summary)
@@ -73,7 +73,7 @@ export function withdraw(context: Context, request: WithdrawRequest): void {
     for (const line of [...notes, nextStep]) out.line(line)
     if (labAssignments(rest).some((assignment) => assignment.settings.sheet !== undefined))
       out.line(
-        'This doesn\'t change a grade that\'s already on the platform. To change it, use "npx peerlab class set".',
+        'This doesn\'t change a grade that\'s already on the platform. Import the new gradebook, or if the student has no work left, use "npx peerlab class set".',
       )
   })
 }
@@ -121,7 +121,11 @@ function planForOneUpload(id: string, student: string, { work, scope }: Selectio
   const records = stored.uploads.filter((each) => uploadId(each) === id.trim().toLowerCase())
   const [upload] = records
   const fix = 'Nothing was deleted. Copy the ID from the student\'s row under "Stored uploads" in index.html.'
-  if (upload === undefined) throw new UsageError(`No stored upload has the ID "${safeLine(id)}".`, fix)
+  if (upload === undefined)
+    throw new UsageError(
+      `No stored upload has the ID "${safeLine(id)}". It may be mistyped, or already withdrawn.`,
+      fix,
+    )
   const source = `from "${safeLine(uploadName(upload))}" for ${upload.lab}`
   if (!records.some((each) => work.includes(each)))
     throw new UsageError(`Upload ${uploadId(upload)} is ${source}, not from "${safeLine(student)}"${scope}.`, fix)

@@ -4,6 +4,7 @@ import { keepLegacyExams } from '../compat/legacy-exams.ts'
 import type { ClassSettings } from './grades/class-settings.ts'
 import type { RetimedLab } from './history/edit-times.ts'
 import { gradeChanges, newlyGraded, scoresOf } from './history/grade-changes.ts'
+import type { StudentHistory } from './history/history.ts'
 import type { ClassState } from './history/state.ts'
 import { OwnedFiles } from './outputs/owned-files.ts'
 import { PlatformExport, type ReplaceLabs } from './outputs/platform-export.ts'
@@ -22,6 +23,8 @@ export interface OutputOptions {
   readonly extraFiles?: ReadonlyMap<string, string>
   /** If one of these grades goes down, only this run lists it for review, because the instructor asked for that. */
   readonly retimed?: readonly RetimedLab[]
+  /** The same goes for a grade that a withdrawal lowers, if the student stays listed as a resubmission. */
+  readonly isWithdrawal?: boolean
 }
 
 export interface OutputResult extends FinalGrades {
@@ -34,7 +37,7 @@ export interface OutputResult extends FinalGrades {
 export function writeOutputs(
   state: ClassState,
   out: string,
-  { replaceLabs, extraFiles, retimed = [] }: OutputOptions = {},
+  { replaceLabs, extraFiles, retimed = [], isWithdrawal = false }: OutputOptions = {},
 ): OutputResult {
   const stored = state.read()
   if (stored === undefined) throw new Error(`the class in ${out} must be graded before its outputs can be written`)
@@ -58,10 +61,11 @@ export function writeOutputs(
   const { letters } = final.term.rules
   const otherScales = history.letterScales?.filter((scale) => !isDeepStrictEqual(scale, letters)) ?? []
   const letterScales = letters.length === 0 ? otherScales : [...otherScales, letters]
+  const requested = isWithdrawal ? findChangedResubmissions(final, previous) : retimed
   const students = final.rows.map((row) => {
     const { id } = row.student
     const before = previous.get(id)
-    const intended = retimed.filter(({ student }) => student === id).map(({ lab }) => lab)
+    const intended = requested.filter(({ student }) => student === id).map(({ lab }) => lab)
     const reviewed = { ...findDecreases(row, before, intended), timeReviews: final.timeReviews?.get(id) }
     return [id, { ...before, ...scoresOf(row), ...reviewed, ...platform.record(id) }] as const
   })
@@ -73,6 +77,16 @@ export function writeOutputs(
   )
   const notes = [...changes, ...platform.notes, ...legacyNotes, ...inputNotes, ...directory.notes]
   return { ...final, notes, isUnchanged: isDeepStrictEqual(directory.hashes, history.fileHashes) }
+}
+
+function findChangedResubmissions(
+  { grades }: FinalGrades,
+  previous: ReadonlyMap<string, StudentHistory>,
+): RetimedLab[] {
+  return grades.reviews
+    .filter(({ resubmissionExplains }) => resubmissionExplains !== undefined)
+    .filter(({ student, lab, grade }) => grade?.score !== previous.get(student.id)?.labScores[lab])
+    .map(({ student, lab }) => ({ student: student.id, lab }))
 }
 
 /** Returns the names of all the grades that go to the platform. */

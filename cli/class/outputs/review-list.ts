@@ -41,7 +41,8 @@ export function needsResubmissionAdvice(reviews: readonly Review[]): boolean {
 
 /** @param isAboutFiles whether a change to the download could raise one of the grades */
 export function reviewAdvice(isAboutFiles: boolean): string {
-  const advice = 'A grade stands unless you run the "class set" command under it, with the points that you decide on.'
+  const advice =
+    'A grade stands unless you change it. To set it yourself, run the "class set" command under it, with the points that you decide on.'
   if (!isAboutFiles) return advice
   return `${advice} To have Peerlab grade work that it skipped or couldn't run, fix the files in the download and grade again.`
 }

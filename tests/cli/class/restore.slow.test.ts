@@ -43,6 +43,27 @@ it('takes back a later manual grade, which its own backup keeps', async () => {
   expect(runs.weekScores).toEqual(['0', '50'])
 })
 
+it("names a later upload that it takes back if the next run can't read it again", async () => {
+  const runs = await classWithResubmission()
+  const withdrawal = await runs.withdraw('ann')
+  await runs.download({ bob: [9, 'spread'] })
+  await runs.download({ bob: [10, 'deliver'] })
+  const overwritten = runs.uploads['bob: spread']
+  const { stdout } = await runs.paste('restore', withdrawal.stdout)
+  expect(runs.hidePaths(stdout).replace(overwritten, '<overwritten>')).toMatchInlineSnapshot(`
+    "Restored the class from grades/backups/before-withdraw-1, and updated the gradebooks, summary, and reports.
+    Grades that changed:
+      Ann Ash (ann): 0 → 20
+      Bob Birch (bob): 15 → 10
+    Grade again to read 1 upload that this backup doesn't have.
+    Warning: These uploads no longer count, and your files don't have them, so check these students' grades:
+      bob, 03-gossip: upload <overwritten>
+    The class as it was before this restore is in a new backup. To go back to it, run:
+      npx peerlab class restore grades/backups/before-restore-1
+    "
+  `)
+})
+
 it("replaces a grade that was uploaded after the withdrawal, instead of taking it for the instructor's", async () => {
   const canvas = (ann = ''): string =>
     `Student,ID,Section,Gossip (1)\nPoints Possible,,,100\nAnn,ann,A,${ann}\nBob,bob,A,\n`

@@ -70,8 +70,8 @@ describe('class withdraw --upload', () => {
     }
     expect(errors).toMatchInlineSnapshot(`
       [
-        "2 Error: No stored upload has the ID "abc".",
-        "2 Error: No stored upload has the ID "".",
+        "2 Error: No stored upload has the ID "abc". It may be mistyped, or already withdrawn.",
+        "2 Error: No stored upload has the ID "". It may be mistyped, or already withdrawn.",
         "2 Error: Upload f5940e44 is from "bob" for 03-gossip, not from "ann" for 03-gossip.",
         "2 Error: Upload 3810263e is from "ann" for 04-partitions, not from "ann" for 03-gossip.",
         "2 Error: --upload takes only one ID.",

@@ -83,7 +83,7 @@ it('asks only for the time while an upload waits for one', async () => {
         "ann" has new code, but its time is still an earlier upload's, so update the time in the assignment's roster
         if that time is right, as when you repaired the file, grade again with --set-time 25b7f310=2026-11-08T10:00
         npx peerlab class set ann 03-gossip POINTS --why "reviewed" --out grades
-    A grade stands unless you run the "class set" command under it, with the points that you decide on.
+    A grade stands unless you change it. To set it yourself, run the "class set" command under it, with the points that you decide on.
     "
   `)
 })
@@ -91,9 +91,9 @@ it('asks only for the time while an upload waits for one', async () => {
 it('gives a student one entry for a lab that has two things to review', async () => {
   const runs = await gradedClass()
   await runs.download({ ann: [9, 'deliver once spread'], bob: [9, 'spread'] })
-  const { output } = await runs.download({ ann: [10, 'once'], bob: [9, 'spread'] })
-  await runs.paste('withdraw', output)
-  expect(reviewList(runs, await runs.gradeFile())).toMatchInlineSnapshot(`
+  await runs.download({ ann: [10, 'once'], bob: [9, 'spread'] })
+  const setTime = `${runs.uploads['ann: deliver once spread']}=2026-11-19`
+  expect(reviewList(runs, await runs.gradeFile(undefined, { setTime }))).toMatchInlineSnapshot(`
     "A resubmission needs no action: a student's best upload counts, even if today's files no longer have it.
     Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup.
     If only its time is wrong, grade again with --set-time ID="TIME".
@@ -105,9 +105,23 @@ it('gives a student one entry for a lab that has two things to review', async ()
         keep upload 58a7ee20 if it's the student's own work, and withdraw it only if it's the wrong file
         npx peerlab class withdraw ann 03-gossip --upload 58a7ee20 --out grades
         npx peerlab class set ann 03-gossip POINTS --why "reviewed" --out grades
-    A grade stands unless you run the "class set" command under it, with the points that you decide on.
+    A grade stands unless you change it. To set it yourself, run the "class set" command under it, with the points that you decide on.
     "
   `)
+})
+
+it('keeps a student listed after a withdrawal, but as a resubmission if their earlier work now counts', async () => {
+  const runs = await gradedClass()
+  await runs.download({ ann: [9, 'deliver once spread'], bob: [9, 'spread'] })
+  await runs.download({ ann: [10, 'once'], bob: [10, 'deliver'] })
+  await runs.withdraw('ann', '--upload', runs.uploads['ann: deliver once spread'])
+  await runs.withdraw('bob', '--upload', runs.uploads['bob: spread'])
+  expect(reviewList(runs, await runs.gradeFile()).match(/^\S.*:$|^ {2}\S.*/gm)).toEqual([
+    'A resubmission would explain 1 grade:',
+    '  Ann Ash (ann), 03-gossip: 20 of 100 points',
+    'Peerlab needs you to review 1 grade that may be too low:',
+    '  Bob Birch (bob), 03-gossip: 10 of 100 points',
+  ])
 })
 
 it('folds an entry on the page, with its explanation, once the next lab is graded', async () => {
