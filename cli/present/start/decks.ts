@@ -71,10 +71,11 @@ function isPlan(text: string): boolean {
 }
 
 function planAsDeckError(plan: string): UsageError {
-  const start = process.env['npm_lifecycle_event'] === 'start' ? 'npm start --' : 'npx peerlab start'
+  const option = `--plan ${formatArgument(plan)}`
+  const isNpmStart = process.env['npm_lifecycle_event'] === 'start'
   return new UsageError(
     `"${plan}" is a plan, not a deck.`,
-    `Select it with --plan, as in: ${start} --plan ${formatArgument(plan)}`,
+    isNpmStart ? `Select it with --plan, as in: npm start -- ${option}` : `To select it, use ${option}`,
   )
 }
 
