@@ -2,7 +2,7 @@
 import childProcess from 'node:child_process'
 import { PassThrough } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
-import { beforeEach, vi } from 'vitest'
+import { beforeEach, onTestFinished, vi } from 'vitest'
 import { graderPrograms } from '../../../cli/grading/programs/programs.ts'
 import type * as Check from '../../../cli/labs/check-lab.ts'
 import type * as Watch from '../../../cli/labs/watch-lab.ts'
@@ -70,9 +70,11 @@ export function watching(options: TerminalOptions = {}, once = false) {
     context.captured.out = ''
     return out.split(options.isTTY === true ? clear : /^(?=ping {2})/m).slice(out.startsWith('ping ') ? 0 : 1)
   }
+  let isRunning = true
+  onTestFinished(() => void (isRunning = false))
   const screensAfter: typeof after = async (act) => {
     let screens = await after(act)
-    while (screens.length === 0) screens = await after()
+    while (screens.length === 0 && isRunning) screens = await after()
     return screens
   }
   const screenAfter = async (key?: string) => (await screensAfter(key)).at(-1)
