@@ -13,6 +13,7 @@ import {
   describeUngraded,
   isResubmission,
   needsResubmissionAdvice,
+  offersSetCommand,
   resubmissionAdvice,
   reviewAdvice,
   setCommand,
@@ -89,10 +90,12 @@ function timeLines({ reviews, earlierReviews = [] }: ClassGrades, folder: string
   const names = formatNames([...new Set(earlierReviews.map(({ student }) => displayName(student)))], maxListed)
   const earlier = names === '' ? [] : [`Listed for review earlier, and unchanged (see index.html): ${names}.`]
   if (times.length === 0) return earlier
+  const isAboutFiles = times.some((each) => each.isAboutFiles)
+  const advice = times.some(offersSetCommand) ? reviewAdvice(isAboutFiles) : 'A grade stands unless you change it.'
   return [
     `Peerlab needs you to review ${formatCount(times.length, 'grades')} that may be wrong:`,
     ...listLines(times.map((review) => itemLines(describeReview(review, folder)))),
-    `A grade stands unless you change it. "Stored uploads" in index.html lists every upload. ${timeAdvice}`,
+    `${advice} "Stored uploads" in index.html lists every upload. ${timeAdvice}`,
     ...earlier,
   ]
 }

@@ -82,7 +82,7 @@ function checkColumns(file: string, meanings: readonly (Meaning | undefined)[], 
     if (meanings.indexOf(question) === meanings.lastIndexOf(question)) continue
     throw new UsageError(
       `The answers file ${file} has several columns for question "${question}".`,
-      'Rename all but one of them.',
+      'Rename all but one of them, for example to "unused".',
     )
   }
 }

@@ -29,6 +29,8 @@ export interface Review {
   readonly timeKey?: string
   /** The IDs of the uploads whose stored time it compares with the files. */
   readonly uploadIds?: readonly string[]
+  /** Set if it has a `timeKey`, but also has reasons that a manual grade would settle. */
+  readonly mayBeTooLow?: boolean
   /** Set if it asks for an untimed upload's time. */
   readonly needsTime?: true
   /** The ID of the upload to withdraw if it isn't the student's work. */

@@ -20,14 +20,17 @@ export interface ReviewItem {
   readonly isRoutine?: boolean
 }
 
-export const timeAdvice =
-  'Put quotes around a TIME that has spaces. If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good.'
+const resetAdvice =
+  'If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good.'
+
+export const timeAdvice = `Put quotes around a TIME that has spaces. ${resetAdvice}`
 
 /** Comes once, before the entries that a resubmission would explain. */
 export const resubmissionAdvice = [
   "A resubmission needs no action: a student's best upload counts, even if today's files no longer have it.",
   'Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup.',
   'If only its time is wrong, grade again with --set-time ID="TIME".',
+  resetAdvice,
 ]
 
 /** Whether an entry needs no action if the student resubmitted. */
@@ -37,6 +40,10 @@ export function isResubmission({ resubmissionExplains }: Review): boolean {
 
 export function needsResubmissionAdvice(reviews: readonly Review[]): boolean {
   return reviews.some(({ resubmissionExplains }) => resubmissionExplains !== undefined)
+}
+
+export function offersSetCommand({ timeKey, mayBeTooLow = false }: Review): boolean {
+  return timeKey === undefined || mayBeTooLow
 }
 
 /** @param isAboutFiles whether a change to the download could raise one of the grades */
@@ -49,7 +56,7 @@ export function reviewAdvice(isAboutFiles: boolean): string {
 
 /** @param folder the results directory, as the commands should refer to it */
 export function describeReview(review: Review, folder: string): ReviewItem {
-  const { student, lab, grade, timeKey, withdraw } = review
+  const { student, lab, grade, withdraw } = review
   const reasons = review.reasons.map((reason) => fullLine(reason))
   if (grade === undefined) return { student, reasons, status: `${lab}: affects only the medal`, commands: [] }
   const isRoutine = isResubmission(review)
@@ -61,7 +68,7 @@ export function describeReview(review: Review, folder: string): ReviewItem {
       )
     commands.push(withdrawCommand(student, lab, withdraw, folder))
   }
-  if (timeKey === undefined) commands.push(setCommand(student, lab, folder))
+  if (offersSetCommand(review)) commands.push(setCommand(student, lab, folder))
   const score = grade.score === null ? 'no grade yet' : `${formatNumber(grade.score)} of ${grade.max} points`
   return { student, reasons, status: `${lab}: ${score}`, commands, isRoutine }
 }
@@ -94,7 +101,7 @@ export function reviewSection({ all, reviews, earlierReviews = [] }: ClassGrades
       : html`<div class="panel">${entries.map((review) => renderItem(describeReview(review, folder)))}</div>`
   const advice = html`<p class="soft">${resubmissionAdvice.join(' ')} Run the commands in Peerlab’s directory.</p>`
   const resubmissions = needsResubmissionAdvice(reviews)
-    ? html`<h2 id="resubmissions">Likely resubmissions</h2>
+    ? html`<h2 id="resubmissions">Resubmissions</h2>
         ${advice} ${renderPanel(reviews.filter(isResubmission))}`
     : null
   const earlierAdvice = resubmissions === null && needsResubmissionAdvice(earlierReviews) ? advice : null
@@ -114,7 +121,7 @@ function renderGradesToReview(all: ClassGrades['all'], reviews: readonly Review[
   const items = [...ungraded, ...reviews.map((review) => describeReview(review, folder))]
   if (items.length === 0) return null
   const isAboutFiles = ungraded.length > 0 || reviews.some((each) => each.isAboutFiles)
-  const hasSetCommand = ungraded.length > 0 || reviews.some(({ timeKey }) => timeKey === undefined)
+  const hasSetCommand = ungraded.length > 0 || reviews.some(offersSetCommand)
   const advice = hasSetCommand ? reviewAdvice(isAboutFiles) : 'A grade stands unless you change it.'
   const hasTimes = reviews.some(({ timeKey }) => timeKey !== undefined)
   const finding = hasTimes

@@ -119,7 +119,9 @@ function describeCause(upload: LabSubmission, timeZone: string | undefined): str
   const describe = (at: number | null = null): string => (at === null ? 'an unknown time' : describeTime(at, timeZone))
   const { at } = timeOf(upload)
   const stored = `upload ${uploadId(upload)} is stored as submitted at ${describe(at)}`
+  const hasSameTime = at !== null && at === upload.shownTime?.at
+  if (upload.isOverwritten && hasSameTime) return `${stored}, but the files have neither that code nor a newer time`
   if (upload.isOverwritten) return `${stored}, but the files don't have that code`
-  if (at === upload.shownTime?.at) return `${stored}, but the files also give that time to another upload`
+  if (hasSameTime) return `${stored}, but the files also give that time to another upload`
   return `${stored}, but the files say ${describe(upload.shownTime?.at)}`
 }

@@ -167,11 +167,14 @@ export function groupReviews(reviews: readonly Review[]): Review[][] {
   return [...Map.groupBy(reviews, ({ student, lab }) => JSON.stringify([student.id, lab])).values()]
 }
 
-/** Joins one grade's reviews into one entry. It only counts as a review of times if all of them are. */
+/** Joins one grade's reviews into one entry. */
 export function mergeReviews(all: readonly Review[]): Review {
+  const low = all.find((each) => each.timeKey === undefined)
+  const timeKey = all.find((each) => each.timeKey !== undefined)?.timeKey
   const explained = all.filter(({ resubmissionExplains }) => resubmissionExplains !== undefined)
   return {
-    ...(all.find(({ timeKey }) => timeKey === undefined) ?? all[0]!),
+    ...(low ?? all[0]!),
+    ...(timeKey !== undefined && { timeKey, mayBeTooLow: low !== undefined }),
     reasons: all.flatMap(({ reasons }) => reasons),
     isQuestion: all.some(({ isQuestion }) => isQuestion),
     withdraw: all.find(({ withdraw }) => withdraw !== undefined)?.withdraw,

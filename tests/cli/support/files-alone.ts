@@ -42,6 +42,8 @@ function checkEntries(entries, output: string): void {
   assert(grades.size === graded.length, `A student has two entries for one lab:\n${output}`)
   for (const { text, isQuestion } of entries) {
     if (isQuestion) assert.doesNotMatch(text, /withdraw/)
+    for (const [, id] of text.matchAll(/upload (\w+) is stored .* that code/g))
+      assert(text.includes(`--upload ${id}`), `Nothing offers to withdraw the overwritten upload:\n${text}`)
     if (text.includes("today's files alone")) assert.match(text, /--upload|--set-time|--reset-times/)
   }
 }

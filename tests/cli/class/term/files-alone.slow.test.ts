@@ -32,6 +32,7 @@ it('says first, and only once, that a resubmission needs no action', async () =>
     "A resubmission needs no action: a student's best upload counts, even if today's files no longer have it.
     Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup.
     If only its time is wrong, grade again with --set-time ID="TIME".
+    If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good.
     A resubmission would explain 2 grades:
       Ann Ash (ann), 03-gossip: 20 of 100 points
         today's files alone would give 15 points instead of 20
@@ -44,8 +45,8 @@ it('says first, and only once, that a resubmission needs no action', async () =>
     "
   `)
   expect(pageList(runs)).toMatchInlineSnapshot(`
-    "## Likely resubmissions
-    A resubmission needs no action: a student's best upload counts, even if today's files no longer have it. Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup. If only its time is wrong, grade again with --set-time ID="TIME". Run the commands in Peerlab’s directory.
+    "## Resubmissions
+    A resubmission needs no action: a student's best upload counts, even if today's files no longer have it. Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup. If only its time is wrong, grade again with --set-time ID="TIME". If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good. Run the commands in Peerlab’s directory.
     [Ann Ash (ann)](reports/ann.html)
     03-gossip: 20 of 100 points
     today's files alone would give 15 points instead of 20
@@ -97,7 +98,8 @@ it('gives a student one entry for a lab that has two things to review', async ()
     "A resubmission needs no action: a student's best upload counts, even if today's files no longer have it.
     Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup.
     If only its time is wrong, grade again with --set-time ID="TIME".
-    Peerlab needs you to review 1 grade that may be too low:
+    If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good.
+    Peerlab needs you to review 1 grade that may be wrong:
       Ann Ash (ann), 03-gossip: 20 of 100 points
         today's files alone would give 10 points instead of 20
         upload 58a7ee20 is stored as submitted at 2026-11-08 10:00 UTC, but the files don't have that code
@@ -105,7 +107,7 @@ it('gives a student one entry for a lab that has two things to review', async ()
         keep upload 58a7ee20 if it's the student's own work, and withdraw it only if it's the wrong file
         npx peerlab class withdraw ann 03-gossip --upload 58a7ee20 --out grades
         npx peerlab class set ann 03-gossip POINTS --why "reviewed" --out grades
-    A grade stands unless you change it. To set it yourself, run the "class set" command under it, with the points that you decide on.
+    A grade stands unless you change it. To set it yourself, run the "class set" command under it, with the points that you decide on. "Stored uploads" in index.html lists every upload. Put quotes around a TIME that has spaces. If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good.
     "
   `)
 })
@@ -131,7 +133,7 @@ it('folds an entry on the page, with its explanation, once the next lab is grade
   await runs.download(uploads, nextWeek(runs, '2026-11-16'))
   expect(pageList(runs)).toMatchInlineSnapshot(`
     "Listed for review earlier, and unchanged (1)
-    A resubmission needs no action: a student's best upload counts, even if today's files no longer have it. Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup. If only its time is wrong, grade again with --set-time ID="TIME". Run the commands in Peerlab’s directory.
+    A resubmission needs no action: a student's best upload counts, even if today's files no longer have it. Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup. If only its time is wrong, grade again with --set-time ID="TIME". If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good. Run the commands in Peerlab’s directory.
     [Ann Ash (ann)](reports/ann.html)
     03-gossip: 20 of 100 points
     today's files alone would give 10 points instead of 20
