@@ -73,7 +73,8 @@ export function withdraw(context: Context, request: WithdrawRequest): void {
     for (const line of [...notes, nextStep]) out.line(line)
     if (labAssignments(rest).some((assignment) => assignment.settings.sheet !== undefined))
       out.line(
-        'This doesn\'t change a grade that\'s already on the platform. Import the new gradebook, or if the student has no work left, use "npx peerlab class set".',
+        "This doesn't change a grade that's already on the platform. " +
+          'Import the new gradebook, or if the student has no work left, use "npx peerlab class set".',
       )
   })
 }

@@ -140,7 +140,7 @@ describe('the class grading docs', () => {
         names!.split(', '),
       ).flat()
     const files = [...listed(2), ...listed(4).map((name) => `week-3/${name}`), 'regrade-03-gossip-cost.csv']
-    expect(files).toHaveLength(15)
+    expect(files).toHaveLength(16)
     expect(files.filter((name) => !existsSync(join(classDir, 'grades', name)))).toEqual([])
   })
 

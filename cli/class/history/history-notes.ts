@@ -12,7 +12,8 @@ export function historyNotes({ settings, labSubmissions, kept, renamed, departed
   if (absent.length > 0) {
     notes.push(
       `Keeping earlier work because this download doesn't contain it: ${listWork(absent)}. ` +
-        `To discard an upload, find its ID under "Stored uploads" in index.html, and run: npx peerlab class withdraw <student> --upload <ID> --out ${formatArgument(out)}`,
+        'To discard an upload, find its ID under "Stored uploads" in index.html, and run: ' +
+        `npx peerlab class withdraw <student> --upload <ID> --out ${formatArgument(out)}`,
     )
   }
   const otherLabs = new Set(

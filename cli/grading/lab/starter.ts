@@ -26,7 +26,8 @@ export function starterText(manifest: Manifest, file: string): string {
     )
   throw new ExecutionError(
     `Couldn't find the starter for labs/${id}/${file} in the git history of ${root}.`,
-    'If this is a shallow clone, run "git fetch --unshallow". If you don\'t use git, back up your file, and replace it with the one from a fresh download of Peerlab. ' +
+    'If this is a shallow clone, run "git fetch --unshallow". ' +
+      "If you don't use git, back up your file, and replace it with the one from a fresh download of Peerlab. " +
       `If you've written a new starter, run "${recordCommand}".`,
   )
 }
