@@ -2,10 +2,10 @@
 import { codeKey, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { isInDoubt } from '../submissions/upload.ts'
 import { arrangeVersions } from '../submissions/versions.ts'
-import type { StoredTerm } from '../term/assignment.ts'
+import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import { withoutDoubt } from './record-uploads.ts'
 import { holdsTimeOf } from './time-claims.ts'
-import { countedUploads, isSetAside } from './upload-states.ts'
+import { countedUploads, isSetAside, withStates, type StateInputs } from './upload-states.ts'
 
 export type StoredWork = Pick<StoredTerm, 'uploads' | 'labSubmissions'>
 
@@ -14,11 +14,11 @@ export type StoredWork = Pick<StoredTerm, 'uploads' | 'labSubmissions'>
  *
  * @param records the upload's record from each download that has had it
  */
-export function withoutUpload(stored: StoredWork, records: readonly LabSubmission[]): StoredWork {
+export function withoutUpload(stored: StoredTerm, records: readonly LabSubmission[]): StoredWork {
   const isOwn = (work: LabSubmission): boolean =>
     records.some((record) => record.lab === work.lab && ownerOf(record) === ownerOf(work))
   const remaining = stored.uploads.filter((each) => isOwn(each) && !records.includes(each))
-  const own = releaseTime(records, remaining)
+  const own = withStates(releaseTime(records, remaining), stateInputs(stored, records[0]!.lab))
 
   const digests = new Map(stored.labSubmissions.filter(isOwn).map((each) => [codeKey(each), each.digest]))
   const counted = countedUploads(own).sort((a, b) => downloadPosition(a) - downloadPosition(b))
@@ -37,11 +37,23 @@ function releaseTime(removed: readonly LabSubmission[], remaining: readonly LabS
   for (const [i, upload] of remaining.entries()) {
     const holdsItsTime = (other: LabSubmission): boolean => holdsTimeOf(other, upload)
     if (!isInDoubt(upload) || isSetAside(upload)) continue
-    if (!removed.some(holdsItsTime) || uploads.some(holdsItsTime)) continue
-    const state = upload.isArchived ? 'gone' : 'listed'
-    uploads[i] = withoutDoubt(upload.state === 'untimed' ? { ...upload, state } : upload)
+    if (removed.some(holdsItsTime) && !uploads.some(holdsItsTime)) uploads[i] = withoutDoubt(upload)
   }
   return uploads
+}
+
+/** Describes a run that reads no download. */
+function stateInputs(term: StoredTerm, lab: string): StateInputs {
+  const { settings } = labAssignments(term).find(({ labs }) => labs.includes(lab)) ?? term
+  const { timeZone, rules } = term.settings
+  return {
+    roster: settings.roster ?? [],
+    stored: term.uploads,
+    acquired: [],
+    reread: new Set(),
+    ownerOf,
+    deadline: { ...settings, timeZone, freeDays: rules?.freeDays ?? 0 },
+  }
 }
 
 function ownerOf(work: LabSubmission): string {

@@ -84,7 +84,7 @@ function toReview(difference: Difference, causes: readonly LabSubmission[], time
   const counted = causes.filter((each) => versions.includes(each))
   const named = counted.length > 0 ? counted : causes
   const isResubmission = named.every((each) => each === work.upload && mayBeResubmitted(each))
-  const overwritten = named.find((each) => each === work.upload && each.isOverwritten)
+  const overwritten = named.find(({ isOverwritten }) => isOverwritten)
   const canReset = versions.length > 0 && versions.every((each) => !each.isOverwritten && !each.hasStaleFiles)
   const reasons = [`today's files alone would give ${describeScores(difference)}`]
   for (const upload of named) {
