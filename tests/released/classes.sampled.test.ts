@@ -69,3 +69,16 @@ it.each(sample(terms, (release) => release === terms.at(-1)))(
     expect({ grades: readGrades(), sheets: sheets.map(read) }).toMatchObject(before)
   },
 )
+
+it('a backup from 539d2a6 restores the only copy of an on-time upload', async () => {
+  const dir = createTempDir()
+  copyRelease('539d2a6', dir)
+  const out = join(dir, 'term', 'grades')
+  const readGrades = () =>
+    parse(readFileSync(join(out, 'gradebook.csv')), { columns: true, bom: true }).map(
+      ({ id, grade }) => `${id} ${grade}`,
+    )
+  expect(readGrades()).toEqual(['s02 60', 's03 100'])
+  expect(await peerlab(['class', 'restore', join(out, 'backups', 'before-withdraw-1')])).toMatchObject({ code: 0 })
+  expect(readGrades()).toEqual(['s02 90', 's03 100'])
+})

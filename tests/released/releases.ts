@@ -17,6 +17,7 @@ export const releases = [
   '73637a2',
   'be86743',
   '6ee3370',
+  '539d2a6',
 ]
 
 /** The contents of a lab's files, by name. */
