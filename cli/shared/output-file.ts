@@ -1,5 +1,5 @@
 import { accessSync, constants, existsSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { dirname, extname, join, parse, resolve } from 'node:path'
 import { ExecutionError, UsageError } from './failure.ts'
 import { temporaryPathFor, writeAtomically } from '../../shared/write-atomically.ts'
 import { explainSystemError } from './system-failure.ts'
@@ -7,18 +7,48 @@ import { protectUserFiles } from './protect-files.ts'
 
 /** The option that specified the file, for use in error messages. */
 export interface OutputOption {
+  /** A flag such as `--out`, or a description of a positional argument. */
   readonly option: string
   /** An example file name. */
   readonly example: string
+  /**
+   * Whether the command reads the file if it exists. Earlier releases created `name` for `name/`, so that spelling still
+   * has to open it. Defaults to false.
+   */
+  readonly reopens?: boolean
+}
+
+/** Whether the path ends in a separator, `.`, or `..`. `resolve()` drops all three, so pass the path as it was typed. */
+export function hasDirectorySuffix(path: string, platform = process.platform): boolean {
+  return (platform === 'win32' ? /[\\/]\.{0,2}$/ : /\/\.{0,2}$/).test(path)
+}
+
+/** Throws a UsageError if the path of a file to create is a directory, or is spelled like one. It writes nothing. */
+export function checkFileName(typedPath: string, { option, example, reopens = false }: OutputOption): void {
+  const flag = option.startsWith('--') ? `${option} ` : ''
+  const path = resolve(typedPath)
+  if (isDirectory(path)) {
+    throw new UsageError(
+      `${option} must be a file, but ${path} is a directory.`,
+      `Add a file name, such as ${flag}"${suggestFile(join(path, example), extname(example))}"`,
+    )
+  }
+  if (!hasDirectorySuffix(typedPath) || (reopens && existsSync(path))) return
+  throw new UsageError(
+    `${option} must be a file, but "${typedPath}" is a directory path.`,
+    `Use a file name, such as ${flag}"${suggestFile(path, extname(example))}"`,
+  )
 }
 
 /** An output file that's written atomically. */
 export class OutputFile {
   readonly path: string
+  readonly #typedPath: string
   readonly #source: OutputOption
 
   constructor(path: string, source: OutputOption = { option: '--out', example: 'slides.pdf' }) {
     this.path = resolve(path)
+    this.#typedPath = path
     this.#source = source
   }
 
@@ -28,7 +58,8 @@ export class OutputFile {
    * @param others The other files that the command reads or writes.
    */
   check(others: readonly (string | undefined)[] = []): void {
-    const { option, example } = this.#source
+    checkFileName(this.#typedPath, this.#source)
+    const { option } = this.#source
     const folder = dirname(this.path)
     if (!existsSync(folder)) {
       throw new UsageError(
@@ -37,12 +68,6 @@ export class OutputFile {
       )
     }
     const stats = statSync(this.path, { throwIfNoEntry: false })
-    if (stats?.isDirectory() === true) {
-      throw new UsageError(
-        `${option} must be a file, but ${this.path} is a directory.`,
-        `Add a file name, such as ${option} "${join(this.path, example)}"`,
-      )
-    }
     try {
       if (stats !== undefined) accessSync(this.path, constants.W_OK)
       if (stats?.isFile() !== false) {
@@ -83,4 +108,18 @@ export class OutputFile {
       cause,
     )
   }
+}
+
+/** Picks an unused name in the nearest directory that exists, so that pasting it succeeds and overwrites nothing. */
+function suggestFile(path: string, extension: string): string {
+  let dir = dirname(path)
+  while (!isDirectory(dir) && dir !== dirname(dir)) dir = dirname(dir)
+  const stem = join(dir, parse(path).name)
+  let file = stem + extension
+  for (let copy = 2; existsSync(file); copy++) file = `${stem}-${copy}${extension}`
+  return file
+}
+
+function isDirectory(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory()
 }

@@ -1,7 +1,7 @@
 import { accessSync, appendFileSync, constants, lstatSync, mkdirSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { Context } from '../../shared/context.ts'
-import { OutputFile } from '../../shared/output-file.ts'
+import { hasDirectorySuffix, OutputFile } from '../../shared/output-file.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import type { LabReport } from '../report.ts'
 import { jsonText, type Environment, type Format, type Writer } from './format.ts'
@@ -112,7 +112,7 @@ function resolveReportPath(
   environment: Environment,
 ): string | undefined {
   if (out === undefined) return defaultPath === undefined ? undefined : resolve(defaultPath(environment))
-  const isDirectory = out.endsWith('/') || statSync(out, { throwIfNoEntry: false })?.isDirectory() === true
+  const isDirectory = hasDirectorySuffix(out) || statSync(out, { throwIfNoEntry: false })?.isDirectory() === true
   return resolve(isDirectory ? join(out, fileName) : out)
 }
 

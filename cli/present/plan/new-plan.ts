@@ -4,6 +4,7 @@ import { readText } from '../../../shared/read-text.ts'
 import type { Context } from '../../shared/context.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
+import { checkFileName } from '../../shared/output-file.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { builtInPlans } from './find-plan.ts'
 import { readCourse } from './read-course.ts'
@@ -19,6 +20,7 @@ export function newPlan({ out }: Context, file: string, from: string): void {
       `Unknown plan "${from}" for --from.${didYouMean(from, ids)}`,
       `Available plans: ${ids.join(', ')}.`,
     )
+  checkFileName(file, { option: 'The new plan', example: 'my-workshop.yaml' })
   if (!/^\.ya?ml$/i.test(extname(file))) {
     const fix = ids.includes(file)
       ? `To copy that plan, run: npx peerlab plan new --from ${file}`

@@ -14,6 +14,7 @@ import { includesMessageBoard } from '../../../course/labs/message-board.ts'
 import { messageBoardFiles } from '../../labs/workspace/message-board-files.ts'
 import type { Context } from '../../shared/context.ts'
 import { UsageError } from '../../shared/failure.ts'
+import { checkFileName } from '../../shared/output-file.ts'
 import { readKey } from '../../grading/key.ts'
 import {
   applySync,
@@ -87,6 +88,8 @@ export function createOrUpdateClass(
       'Choose a path outside the repository.',
     )
   }
+  // An update only reads the key, and mustn't suggest a new one.
+  if (repository === undefined) checkFileName(key, { option: '--key', example: 'peerlab.key', reopens: true })
   const requestedLabs = labs === undefined ? undefined : parseLabList(labs)
   if (repository !== undefined && !existsSync(keyFile)) {
     throw new UsageError(

@@ -49,12 +49,12 @@ export async function runArena(context: Context, request: ArenaRequest): Promise
   const seeds = readSeeds(request.seeds)
   if (seeds.count > maxSeeds)
     throw new UsageError(`--seeds lists ${seeds.count} seeds, but the maximum is ${maxSeeds}.`)
+  const page = request.json === true && request.out === undefined ? undefined : preparePageFile(manifest, request.out)
   exitOnSignals()
   const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-'))
   process.once('exit', () => tryRemoveFolder(folder))
   const paths = request.files.length === 0 ? [join(labsFolder, manifest.id)] : request.files
   const { files: players, notes } = await readFiles(manifest, request.onlyBots === true ? [] : paths, folder)
-  const page = request.json === true && request.out === undefined ? undefined : preparePageFile(manifest, request.out)
   for (const note of notes) err.line(note)
   const bots = (request.bots ?? players.length < minPlayersWithoutBots) ? await writeBots(manifest, folder) : []
   const result = await play(

@@ -11,6 +11,7 @@ import {
 import { SubjectError } from '@peerlab/engine/judging'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, exitCodes, CliError, UsageError } from '../../shared/failure.ts'
+import { checkFileName } from '../../shared/output-file.ts'
 import { endSentence, excerpt, formatMillis, formatNumber } from '../../shared/format.ts'
 import { compareRuns, type Comparison, type RunDifference, type RunFactory } from './compare-runs.ts'
 import { finishRun, type TimedRunResult } from './run-result.ts'
@@ -50,6 +51,8 @@ const slowSetupNodeCount = 50_000
 /** Implements `peerlab run`. */
 export async function runScenario(context: Context, request: RunRequest): Promise<void> {
   const { check = false, json = false } = request
+  if (request.trace !== undefined) checkFileName(request.trace, { option: '--trace', example: 'trace.json' })
+  if (request.packets !== undefined) checkFileName(request.packets, { option: '--packets', example: 'packets.jsonl' })
   const resolvedTarget = await resolveTaskLink(request.what)
   const isTask = resolvedTarget !== request.what
   const what = await loadScenarioIfNeeded(resolvedTarget)

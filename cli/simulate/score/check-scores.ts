@@ -7,6 +7,7 @@ import { BatchProgress } from '../../shared/batch/progress.ts'
 import type { Context } from '../../shared/context.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
+import { checkFileName } from '../../shared/output-file.ts'
 import { applyAcceptances, arithmeticIds, simulationIds, type Acceptance } from './accept.ts'
 import { checkArithmetic } from './arithmetic.ts'
 import { betterFile, compare } from './compare.ts'
@@ -154,6 +155,7 @@ function describeScaling(original: ScoreSetup, scaled: ScoreSetup): Remark[] {
 function writeExample({ out }: Context, [file, other]: readonly string[]): void {
   if (file === undefined) return out.write(exampleConfig)
   if (other !== undefined) throw new UsageError('--example writes only one file.', `Remove ${other} from the command.`)
+  checkFileName(file, { option: '--example', example: 'config.json' })
   if (existsSync(file)) throw new UsageError(`${file} already exists.`, 'Choose another name for the example.')
   writeFileSync(file, exampleConfig, { flag: 'wx' })
   out.line(`Wrote ${file}. Edit it, and then run: npx peerlab score ${formatArgument(file)}`)

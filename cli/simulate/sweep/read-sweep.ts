@@ -3,6 +3,7 @@ import { isLink, scenarios } from '@peerlab/engine'
 import { parseCount } from '../../shared/batch/parse-count.ts'
 import { parseShard, sizeOfShard, type Shard } from '../../shared/batch/shard.ts'
 import { UsageError } from '../../shared/failure.ts'
+import { checkFileName } from '../../shared/output-file.ts'
 import { endSentence } from '../../shared/format.ts'
 import { readTopology } from '../run/topology/read-topology.ts'
 import { requireScenario } from '../scenarios/find-scenario.ts'
@@ -68,6 +69,7 @@ export function readSweep(request: SweepRequest): Sweep {
       'Name a file for the results, such as --out sweep.jsonl.',
     )
   }
+  checkFileName(out, { option: '--out', example: 'sweep.jsonl', reopens: true })
   validatePoints(plan)
   return { plan, shard, runs: sizeOfShard(shard, plan.runs), out, jobs }
 }

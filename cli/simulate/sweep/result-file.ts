@@ -183,10 +183,6 @@ function resolveOutputPath(requestedPath: string): string {
   }
   const stats = statSync(path, { throwIfNoEntry: false })
   if (stats === undefined) return join(realpathSync(folder), basename(path))
-  if (stats.isDirectory()) {
-    const example = join(path, 'sweep.jsonl')
-    throw new UsageError(`--out must be a file, but ${path} is a directory.`, `Use a path such as --out "${example}".`)
-  }
   if (!stats.isFile()) {
     throw new UsageError(
       `--out must be a regular file, but ${path} is a device or a pipe.`,

@@ -1,6 +1,7 @@
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, exitCodes } from '../../shared/failure.ts'
 import { formatArgument, formatCount, formatNumber } from '../../shared/format.ts'
+import { hasDirectorySuffix } from '../../shared/output-file.ts'
 import { loadScenarioIfNeeded, customScenario, toCliLink } from '../scenarios/custom-scenario.ts'
 import { infiniteLoopAdvice } from '../../shared/locate-error.ts'
 import { printNetwork } from '../run/topology/read-topology.ts'
@@ -147,7 +148,9 @@ function printOutcome(
   }
   const newCount = existing.runs === 0 ? '' : ` (${formatNumber(done - existing.runs)} new)`
   out.line(`Saved ${formatCount(done, 'runs')} to ${file.path}${newCount}.`)
-  const files = [sweep.out, ...(custom === undefined ? [] : [custom.displayPath])]
+  // A sweep resumes `name` for `name/`, but "sweep merge" can't open that spelling.
+  const results = hasDirectorySuffix(sweep.out) ? file.path : sweep.out
+  const files = [results, ...(custom === undefined ? [] : [custom.displayPath])]
   out.line(`To see the results, run: npx peerlab sweep merge ${files.map(formatArgument).join(' ')}`)
   if (failed.count > 0) process.exitCode = exitCodes.checksFailed
   if (lost.count > 0) {

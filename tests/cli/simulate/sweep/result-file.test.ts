@@ -132,11 +132,9 @@ describe('ResultFile', () => {
     expect(readdirSync(folder)).toEqual(['sweep.jsonl'])
   })
 
-  it.each([
-    ['a path in a missing directory', () => join(folder, 'none', 'a.jsonl'), "The directory for --out doesn't exist"],
-    ['a directory', () => folder, 'is a directory'],
-  ])('ResultFile.lock() rejects %s', (_, name, expected) => {
-    expect(() => ResultFile.lock(name(), () => undefined)).toThrow(expected)
+  it('ResultFile.lock() rejects a path in a missing directory', () => {
+    const missing = join(folder, 'none', 'a.jsonl')
+    expect(() => ResultFile.lock(missing, () => undefined)).toThrow("The directory for --out doesn't exist")
   })
 
   it.skipIf(process.platform === 'win32')('rejects a device file as the results file', () => {
