@@ -4,8 +4,8 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { isFile, namesIn } from '../../../shared/list-files.ts'
 import { ExecutionError } from '../../shared/failure.ts'
-import { formatArgument } from '../../shared/format.ts'
 import { oralSheets } from '../exam/oral-exams.ts'
+import { quoteVerbatim } from '../shell-quote.ts'
 import { backUpDatabase, type BackupReason } from './back-up-database.ts'
 import { stateFile } from './state.ts'
 
@@ -56,9 +56,7 @@ export function markReusable(backup: string, folder: string): void {
 }
 
 export function restoreCommand(backup: string): string {
-  // A shell interprets these characters even inside double quotes.
-  const path = /["$`!]/.test(backup) ? `'${backup.replaceAll("'", `'"'"'`)}'` : formatArgument(backup)
-  return `npx peerlab class restore ${path}`
+  return `npx peerlab class restore ${quoteVerbatim(backup)}`
 }
 
 function hashDatabase(folder: string): string {

@@ -1,6 +1,8 @@
 /** Records each change to a manual grade, so that a merge can tell a later change from a competing one. */
-import type { ManualGrade } from '../grades/student-grade.ts'
-import type { StoredTerm } from '../term/assignment.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
+import { onScale, type ManualGrade } from '../grades/student-grade.ts'
+import { quoteVerbatim, shellQuote } from '../shell-quote.ts'
+import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { StudentHistory } from './history.ts'
 
 export interface ManualEdit {
@@ -26,6 +28,17 @@ export function applyManualEdit(stored: StoredTerm, edit: ManualEdit): StoredTer
     manualGrades: [...stored.manualGrades.filter((each) => each !== before), ...(grade ? [grade] : [])],
     history: { ...stored.history, students: [...students] },
   }
+}
+
+/** Returns the command that makes this edit in a results directory, on the scale that the assignment has there. */
+export function setGradeCommand(
+  { folder, stored }: { readonly folder: string; readonly stored: StoredTerm },
+  { student, lab, grade }: Omit<ManualEdit, 'times'>,
+): string {
+  const max = scoredAssignments(stored).find(({ name }) => name === lab)?.max
+  const scaled = grade && max !== undefined ? onScale(grade, max) : grade
+  const points = scaled ? `${scaled.points} --why ${quoteVerbatim(safeLine(scaled.why, Infinity))}` : 'none'
+  return `npx peerlab class set ${shellQuote(student)} ${shellQuote(lab)} ${points} --out ${quoteVerbatim(folder)}`
 }
 
 /** Includes the time of the current grade, which is all that earlier releases stored. */

@@ -4,11 +4,10 @@
  */
 import { safeLine } from '../../../shared/safe-text.ts'
 import { inputRequiredError, type CliError } from '../../shared/failure.ts'
-import { formatArgument, formatCount, formatNumber } from '../../shared/format.ts'
+import { formatCount, formatNumber } from '../../shared/format.ts'
 import { onScale, type ManualGrade } from '../grades/student-grade.ts'
 import { listRecords, studentFinder } from '../history/follow-students.ts'
-import { applyManualEdit, listEdits } from '../history/manual-edits.ts'
-import { shellQuote } from '../outputs/review-list.ts'
+import { applyManualEdit, listEdits, setGradeCommand } from '../history/manual-edits.ts'
 import { displayName, listStudents, type Student } from '../roster/student.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 
@@ -161,11 +160,5 @@ function describeVersion({ grade, edits }: Version): string {
 
 /** Returns the command that gives a directory this grade. */
 function setCommand({ source, student, lab }: Version, grade: ManualGrade | undefined): string {
-  const max = scoredAssignments(source.stored).find(({ name }) => name === lab)?.max
-  const points =
-    grade === undefined
-      ? 'none'
-      : `${max === undefined ? grade.points : onScale(grade, max).points} --why ${shellQuote(grade.why)}`
-  const out = formatArgument(source.folder)
-  return `npx peerlab class set ${shellQuote(student.id)} ${shellQuote(lab)} ${points} --out ${out}`
+  return setGradeCommand(source, { student: student.id, lab, grade })
 }

@@ -6,6 +6,7 @@ import type { ClassGrades } from '../grades/compute-grades.ts'
 import type { Review } from '../grades/reviews.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { displayName, type Student } from '../roster/student.ts'
+import { shellQuote } from '../shell-quote.ts'
 import { studentFileName } from './file-names.ts'
 import { collapsed } from './lab-section.ts'
 
@@ -151,10 +152,4 @@ export function setCommand({ id }: Pick<Student, 'id'>, lab: string, folder: str
 
 export function withdrawCommand({ id }: Pick<Student, 'id'>, lab: string, upload: string, folder: string): string {
   return `npx peerlab class withdraw ${shellQuote(id)} ${shellQuote(lab)} --upload ${upload} --out ${shellQuote(folder)}`
-}
-
-/** Student names are untrusted, so this removes the characters that a shell would interpret inside double quotes. */
-export function shellQuote(text: string): string {
-  const line = fullLine(text)
-  return /^[\w@./:-]+$/.test(line) ? line : `"${line.replace(/["$`!]|\\(?!\w)/g, '')}"`
 }
