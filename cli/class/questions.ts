@@ -12,6 +12,7 @@ import {
   describeReview,
   describeUngraded,
   isResubmission,
+  mayBeWrongEitherWay,
   needsResubmissionAdvice,
   offersSetCommand,
   resubmissionAdvice,
@@ -76,7 +77,7 @@ function resubmissionLines({ reviews }: ClassGrades, folder: string): string[] {
 }
 
 function reviewLines({ reviews }: ClassGrades, folder: string): string[] {
-  const low = reviews.filter(({ timeKey }) => timeKey === undefined)
+  const low = reviews.filter((each) => !mayBeWrongEitherWay(each))
   if (low.length === 0) return []
   return [
     `Peerlab needs you to review ${formatCount(low.length, 'grades')} that may be too low:`,
@@ -86,7 +87,7 @@ function reviewLines({ reviews }: ClassGrades, folder: string): string[] {
 }
 
 function timeLines({ reviews, earlierReviews = [] }: ClassGrades, folder: string): string[] {
-  const times = reviews.filter((each) => each.timeKey !== undefined && !isResubmission(each))
+  const times = reviews.filter((each) => mayBeWrongEitherWay(each) && !isResubmission(each))
   const names = formatNames([...new Set(earlierReviews.map(({ student }) => displayName(student)))], maxListed)
   const earlier = names === '' ? [] : [`Listed for review earlier, and unchanged (see index.html): ${names}.`]
   if (times.length === 0) return earlier

@@ -31,6 +31,8 @@ export interface Review {
   readonly uploadIds?: readonly string[]
   /** Set if it has a `timeKey`, but also has reasons that a manual grade would settle. */
   readonly mayBeTooLow?: boolean
+  /** Set if it has no `timeKey`, but today's files would give a lower grade. */
+  readonly mayBeTooHigh?: true
   /** Set if it asks for an untimed upload's time. */
   readonly needsTime?: true
   /** The ID of the upload to withdraw if it isn't the student's work. */
@@ -42,7 +44,7 @@ export interface Review {
 /** Its `labSubmissions` include the earlier versions. */
 interface ReviewInputs extends StudentInputs {
   readonly report: (submission: string, lab: string) => LabReport | undefined
-  readonly settings: Pick<ClassSettings, 'timeZone'>
+  readonly settings: Pick<ClassSettings, 'timeZone' | 'anyway'>
   readonly assess: (work: LabSubmission) => VersionScore
 }
 
@@ -65,7 +67,7 @@ function reviewLab(student: Student, grade: LabGrade, work: CountedWork, inputs:
   if (points === null || byHand !== undefined) return []
   const doubts = inputs.untimed
     .filter((each) => each.lab === lab)
-    .flatMap((each) => describeUntimed(each, inputs.settings.timeZone))
+    .flatMap((each) => describeUntimed(each, inputs.settings))
   if (doubts.length > 0)
     return [{ student, lab, grade, reasons: [...new Set(doubts)], isQuestion: true, needsTime: true }]
   if (isFull) return []

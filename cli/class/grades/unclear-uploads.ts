@@ -4,6 +4,7 @@ import type { Student } from '../roster/student.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { timeOf } from '../submissions/upload.ts'
 import { describeTime } from '../term/format-time.ts'
+import type { ClassSettings } from './class-settings.ts'
 import type { CountedWork } from './counted-work.ts'
 import type { UploadOrder } from './upload-times.ts'
 
@@ -17,13 +18,18 @@ export function timeQuestion(work: readonly CountedWork[], untimed: readonly Lab
 }
 
 /** Tells the instructor which upload needs a time, and then how to give it one. */
-export function describeUntimed(upload: LabSubmission, timeZone: string | undefined): string[] {
+export function describeUntimed(
+  upload: LabSubmission,
+  { timeZone, anyway }: Pick<ClassSettings, 'timeZone' | 'anyway'>,
+): string[] {
   const name = `"${fullLine(uploadName(upload))}"`
   const { at, latest = 0 } = timeOf(upload)
   if (upload.isArchived) {
     return [
       `the version of ${name} that Peerlab read at ${describeTime(latest, timeZone)} was overwritten before its time was known`,
-      `grade again with ${setTimeOption(upload)}, or leave that version out with --anyway`,
+      anyway
+        ? `that version doesn't count unless you grade again with ${setTimeOption(upload)}`
+        : `grade again with ${setTimeOption(upload)}, or leave that version out with --anyway`,
     ]
   }
   return [

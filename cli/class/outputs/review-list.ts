@@ -43,6 +43,10 @@ export function needsResubmissionAdvice(reviews: readonly Review[]): boolean {
   return reviews.some(({ resubmissionExplains }) => resubmissionExplains !== undefined)
 }
 
+export function mayBeWrongEitherWay({ timeKey, mayBeTooHigh }: Review): boolean {
+  return timeKey !== undefined || mayBeTooHigh === true
+}
+
 export function offersSetCommand({ timeKey, mayBeTooLow = false }: Review): boolean {
   return timeKey === undefined || mayBeTooLow
 }
@@ -124,7 +128,7 @@ function renderGradesToReview(all: ClassGrades['all'], reviews: readonly Review[
   const isAboutFiles = ungraded.length > 0 || reviews.some((each) => each.isAboutFiles)
   const hasSetCommand = ungraded.length > 0 || reviews.some(offersSetCommand)
   const advice = hasSetCommand ? reviewAdvice(isAboutFiles) : 'A grade stands unless you change it.'
-  const hasTimes = reviews.some(({ timeKey }) => timeKey !== undefined)
+  const hasTimes = reviews.some(mayBeWrongEitherWay)
   const finding = hasTimes
     ? html`These grades may be wrong, so check the <a href="#history">stored uploads</a>. ${timeAdvice}`
     : 'These students may have done better than their grades show.'

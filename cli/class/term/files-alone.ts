@@ -46,7 +46,10 @@ function explain(difference: Difference, timeZone: string | undefined): Finding 
     student,
     lab,
     ...(needsRemark && { remark }),
-    ...(unconfirmed.length > 0 && { review: toReview(difference, unconfirmed, timeZone) }),
+    ...(unconfirmed.length > 0 && {
+      review: toReview(difference, unconfirmed, timeZone),
+      whileUntimed: reviewWhileUntimed(difference, unconfirmed, timeZone),
+    }),
   }
 }
 
@@ -107,6 +110,29 @@ function toReview(difference: Difference, causes: readonly LabSubmission[], time
     withdraw: overwritten && uploadId(overwritten),
     resubmissionExplains: isResubmission ? 'all' : undefined,
   }
+}
+
+/**
+ * An untimed upload's entry already says that the grade may be too low, so this only adds that it may be too high. It
+ * offers no withdrawal, because the upload that counts may be an honest student's only on-time work.
+ */
+function reviewWhileUntimed(
+  difference: Difference,
+  causes: readonly LabSubmission[],
+  timeZone: string | undefined,
+): Review[] {
+  const { student, actual, other } = difference
+  const { grade, work } = actual
+  const upload = causes.find((each) => each === work.upload)
+  if (upload === undefined || (other.grade.score ?? 0) > grade.score!) return []
+  const reasons = [`today's files alone would give ${describeScores(difference)}`, describeCause(upload, timeZone)]
+  if (upload.isOverwritten)
+    reasons.push(
+      `a student's best upload counts, so upload ${uploadId(upload)} needs no action unless it's the wrong file`,
+    )
+  if (!upload.isOverwritten || !mayBeResubmitted(upload))
+    reasons.push(`to correct or confirm its time, grade again with ${setTimeOption(upload)}`)
+  return [{ student, lab: grade.lab, grade, reasons, isQuestion: false, mayBeTooHigh: true }]
 }
 
 /** A resubmission can't be earlier than the upload that it replaced. File dates are too unreliable to show that. */

@@ -28,6 +28,8 @@ export interface Finding {
   /** For the student, without a final period. */
   readonly remark?: string
   readonly review?: Review
+  /** What to list instead while one of the student's uploads is untimed. Default: `review`. */
+  readonly whileUntimed?: readonly Review[]
 }
 
 /** Returns the labs whose score differs, or whose late days do, if that changes another score. */
@@ -83,11 +85,12 @@ export function withFindings({ assignment, grades }: GradedAssignment, findings:
   })
   const isRepeated = ({ student, uploadIds = [] }: Review): boolean =>
     uploadIds.some((id) => byStudent.get(student.id)?.some(({ review }) => review?.uploadIds?.includes(id)))
-  // Until every upload has its time, comparing the uploads with the files says nothing about the right grade.
-  const isPremature = ({ student, lab, uploadIds }: Review): boolean =>
-    uploadIds !== undefined &&
-    grades.reviews.some((each) => each.needsTime && each.student.id === student.id && each.lab === lab)
-  const found = own.flatMap(({ review }) => review ?? []).filter((each) => !isPremature(each))
+  const found = own.flatMap(({ student, lab, review = [], whileUntimed = review }) => {
+    const isUntimed = grades.reviews.some(
+      (each) => each.needsTime && each.student.id === student.id && each.lab === lab,
+    )
+    return isUntimed ? whileUntimed : review
+  })
   const reviews = [...grades.reviews.filter((each) => !isRepeated(each)), ...found]
   return { assignment, grades: { ...grades, all, reviews } }
 }

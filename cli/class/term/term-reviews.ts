@@ -175,6 +175,7 @@ export function mergeReviews(all: readonly Review[]): Review {
   return {
     ...(low ?? all[0]!),
     ...(timeKey !== undefined && { timeKey, mayBeTooLow: low !== undefined }),
+    ...(all.some(({ mayBeTooHigh }) => mayBeTooHigh) && { mayBeTooHigh: true }),
     reasons: all.flatMap(({ reasons }) => reasons),
     isQuestion: all.some(({ isQuestion }) => isQuestion),
     withdraw: all.find(({ withdraw }) => withdraw !== undefined)?.withdraw,

@@ -39,10 +39,38 @@ it("doesn't suggest a resubmission if the files have an earlier upload than the 
   )
 })
 
-it('asks only for the time while an upload waits for one', async () => {
+it('asks only for the time if the files would give more with the untimed upload', async () => {
   const runs = await gradedClass()
   const result = await runs.download({ ann: [8, 'deliver spread'], bob: [9, 'spread'] })
   await expect(reviewList(runs, result)).toMatchFileSnapshot('snapshots/untimed.txt')
+})
+
+it.each([
+  ['untimed-too-high', {}, 9, 1],
+  ['untimed-too-high-anyway', { anyway: true }, 9, 0],
+  ['untimed-too-high-earlier', {}, 7, 1],
+])(
+  "adds the files' lower score to an untimed upload's entry, but no withdrawal (%s)",
+  async (name, fields, day, code) => {
+    const runs = new UploadingClass(fields)
+    await runs.download({ ann: [8, 'deliver once'], bob: [9, 'spread'] })
+    await runs.download({ ann: [8, 'deliver spread'], bob: [9, 'spread'] })
+    const result = await runs.download({ ann: [day, 'once'], bob: [9, 'spread'] })
+    const lists = `${reviewList(runs, result)}\n${pageList(runs)}`.replace(/(?<=read at ).*? UTC/g, '<file date>')
+    await expect(lists).toMatchFileSnapshot(`snapshots/${name}.txt`)
+    expect(runs.weekScores).toEqual(['20', '15'])
+    expect(result.exitCode).toBe(code)
+  },
+)
+
+it('lists a grade again, with both reasons, if it has an old one and a new one', async () => {
+  const runs = await gradedClass()
+  await runs.download({ ann: [18, 'deliver once spread'], bob: [9, 'spread'] })
+  const uploads = { ann: [19, 'once'], bob: [10, 'deliver'] }
+  await runs.download(uploads)
+  await runs.download(uploads, nextWeek(runs, '2026-11-16'))
+  const result = await runs.gradeFile(undefined, { setTime: `${runs.uploads['ann: deliver once spread']}=2027-11-09` })
+  await expect(reviewList(runs, result)).toMatchFileSnapshot('snapshots/old-and-new.txt')
 })
 
 it('gives a student one entry for a lab that has two things to review', async () => {
