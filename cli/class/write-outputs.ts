@@ -31,6 +31,8 @@ export interface OutputResult extends FinalGrades {
   /** Lines that list the grades that changed, the platform grades that we kept, and the files that were backed up. */
   readonly notes: readonly string[]
   readonly isUnchanged: boolean
+  /** Whether there are gradebooks to import into the platform. */
+  readonly hasImportFiles: boolean
 }
 
 /** Writes the reports, gradebooks, summary page, and prepared oral exams, and records them in the class's history. */
@@ -76,7 +78,8 @@ export function writeOutputs(
     (path) => `Didn't write ${path}, because your own file is there. Move it, update the class file, and grade again.`,
   )
   const notes = [...changes, ...platform.notes, ...legacyNotes, ...inputNotes, ...directory.notes]
-  return { ...final, notes, isUnchanged: isDeepStrictEqual(directory.hashes, history.fileHashes) }
+  const isUnchanged = isDeepStrictEqual(directory.hashes, history.fileHashes)
+  return { ...final, notes, isUnchanged, hasImportFiles: platform.files.size > 0 }
 }
 
 function findChangedResubmissions(

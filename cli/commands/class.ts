@@ -223,7 +223,8 @@ function restoreCommand(context: Context): Command {
   return new Command('restore')
     .summary('Undo a withdrawal by restoring its backup')
     .description(`Restore a class from a backup, and rewrite its gradebooks and reports. This takes back every change
-      since the backup, including manual grades and new uploads, so Peerlab backs up the current class first.`)
+      since the backup, including manual grades and new uploads, so Peerlab backs up the current class first. It lists
+      what it took back, with the commands to enter it again.`)
     .usage('<backup>')
     .argument('<backup>', 'A directory under backups/ in the results directory, as "peerlab class withdraw" prints it')
     .details({

@@ -1,6 +1,7 @@
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
+import { safeLine } from '../../../shared/safe-text.ts'
 import { upgradeVersion2, type OldClass } from '../../compat/upgrade-class.ts'
 import { oldTables, readOldClass } from '../../compat/read-old-class.ts'
 import type { LabReport } from '../../grading/report.ts'
@@ -43,12 +44,18 @@ export function readStoredClass(directory: string): StoredTerm | undefined {
   }
 }
 
-/** Reads a backup of the class in `directory`, with its grading results. Returns undefined if there is none. */
-export function readBackup(backup: string, directory: string): { term: StoredTerm; results: Results } | undefined {
-  const path = join(backup, stateFile)
-  if (!existsSync(path)) return undefined
-  const state = ClassState.open(path, { directory })
+export interface ClassSnapshot {
+  readonly term: StoredTerm
+  readonly results: Results
+}
+
+/** Reads a class with its grading results. Returns undefined if there is none, and throws a `UsageError` if it's damaged. */
+export function readSnapshot(path: string, options: OpenOptions): ClassSnapshot | undefined {
+  // Opening an empty file would write the schema to it.
+  if (!existsSync(path) || statSync(path).size === 0) return undefined
+  let state: ClassState | undefined
   try {
+    state = ClassState.open(path, options)
     const term = state.read()
     const results = new Map<string, LabReport>()
     for (const { digest } of term?.labSubmissions ?? []) {
@@ -56,8 +63,11 @@ export function readBackup(backup: string, directory: string): { term: StoredTer
       if (report !== undefined) results.set(digest!, report)
     }
     return term && { term, results }
+  } catch (error) {
+    if (error instanceof UsageError) throw error
+    throw new UsageError(`Couldn't read ${path}: ${safeLine((error as Error).message)}.`, options.fix, error)
   } finally {
-    state.close()
+    state?.close()
   }
 }
 
@@ -69,10 +79,14 @@ export function requireResults(path: string): void {
   )
 }
 
+const defaultFix = 'Move the file, or choose another directory with --out.'
+
 interface OpenOptions {
   readonly create?: boolean
   /** The results directory that the stored paths are relative to. Default: the database's own. */
   readonly directory?: string
+  /** What an error suggests if the file isn't a readable class. */
+  readonly fix?: string
   /** Receives the path of the copy that we make before we convert an earlier release's database. */
   readonly onBackup?: ((path: string) => void) | undefined
 }
@@ -94,25 +108,22 @@ export class ClassState {
   }
 
   /** Opens the database. Throws if the file isn't a Peerlab class, or if it's missing and `create` isn't set. */
-  static open(path: string, { create = false, directory = dirname(path), onBackup }: OpenOptions = {}): ClassState {
+  static open(path: string, options: OpenOptions = {}): ClassState {
+    const { create = false, directory = dirname(path), fix = defaultFix, onBackup } = options
     if (!create) requireResults(path)
     try {
       const database = new DatabaseSync(path)
       const state = new ClassState(database, resolve(directory), onBackup)
-      state.#prepare(path)
+      state.#prepare(path, fix)
       return state
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ERR_SQLITE_ERROR') throw error
       const reason = error instanceof Error ? error.message : String(error)
-      throw new UsageError(
-        `Couldn't open ${path}: ${reason}.`,
-        'Move the file, or choose another directory with --out.',
-        error,
-      )
+      throw new UsageError(`Couldn't open ${path}: ${reason}.`, fix, error)
     }
   }
 
-  #prepare(path: string): void {
+  #prepare(path: string, fix: string): void {
     this.#database.exec('PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA busy_timeout = 5000;')
     const { user_version: version } = this.#database.prepare('PRAGMA user_version').get()!
     const { application_id: owner } = this.#database.prepare('PRAGMA application_id').get()!
@@ -127,7 +138,7 @@ export class ClassState {
       this.#database.close()
       throw owner === applicationId
         ? new UsageError(`${path} is from a newer version of Peerlab.`, 'Update Peerlab, and run this command again.')
-        : new UsageError(`${path} wasn't created by Peerlab.`, 'Move the file, or choose another directory with --out.')
+        : new UsageError(`${path} wasn't created by Peerlab.`, fix)
     }
   }
 

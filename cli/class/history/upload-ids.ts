@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import { labCodeHasher } from '../grades/lab-code.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
-import { formerTimes, timeOf } from '../submissions/upload.ts'
+import { formerTimes, mayBeSameUpload, timeOf } from '../submissions/upload.ts'
 import { formatTime } from '../term/format-time.ts'
 
 /** An upload from an earlier release has no receipt yet, so this returns the ID that the next run will store. */
@@ -35,6 +35,16 @@ export function withReceipts(own: readonly LabSubmission[], readAt: number): Lab
 export function findUploads(id: string, own: readonly LabSubmission[]): LabSubmission[] {
   const found = own.filter((each) => uploadId(each) === id || legacyId(each) === id)
   return found.length > 0 ? found : own.filter((each) => formerLegacyIds(each).includes(id))
+}
+
+/**
+ * Returns an ID that will find a listed upload once a class that lacks it has read the same files. Its own ID depends on
+ * the owner and the time that it first had, and that class may also take it for one of its `stored` uploads.
+ */
+export function idAfterRereading(upload: LabSubmission, stored: readonly LabSubmission[]): string {
+  const reread = { ...upload, receipt: undefined, firstSubmitted: upload.shownTime }
+  const isKnown = stored.some((each) => uploadName(each) === uploadName(upload) && mayBeSameUpload(each, upload))
+  return isKnown || uploadId(reread) !== uploadId(upload) ? legacyId(reread) : uploadId(upload)
 }
 
 /** Without a time, the option has a placeholder for the instructor to replace. */

@@ -1,3 +1,5 @@
+import { parseTimestamp } from '../roster/timestamps.ts'
+
 /** Creating a format takes far longer than using it. */
 const formats = new Map<string, Intl.DateTimeFormat>()
 
@@ -8,6 +10,13 @@ export function formatTime(timestamp: number, timeZone = 'UTC'): string {
     formats.get(timeZone) ?? new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'short' })
   formats.set(timeZone, format)
   return format.format(timestamp)
+}
+
+/** Returns the shortest text that means exactly this time in that zone. */
+export function formatExactTime(timestamp: number, zone = 'UTC'): string {
+  const time = formatTime(timestamp, zone)
+  const exact = [time.split(' ')[0]!, time].find((text) => parseTimestamp(text, { zone }) === timestamp)
+  return exact ?? new Date(timestamp).toISOString()
 }
 
 /** Like {@link formatTime}, but names the zone, as in `2027-02-08 23:59 Europe/Berlin`. */

@@ -55,9 +55,15 @@ it("names a later upload that it takes back if the next run can't read it again"
     Grades that changed:
       Ann Ash (ann): 0 → 20
       Bob Birch (bob): 15 → 10
-    Grade again to read 1 upload that this backup doesn't have.
+    Uploads that are back:
+      Ann Ash (ann), 03-gossip, upload 58a7ee20
+      Ann Ash (ann), 03-gossip, upload 21897cce
+    They need no action, unless one is a wrong file. To withdraw that: npx peerlab class withdraw <student> --upload <id> --out grades
     Warning: These uploads no longer count, and your files don't have them, so check these students' grades:
-      bob, 03-gossip: upload <overwritten>
+      Bob Birch (bob), 03-gossip, upload <overwritten> (grade before the restore: 15)
+    Grade again to read 1 upload that this backup doesn't have.
+    To grade again, run:
+      npx peerlab class grade class.yaml --out grades
     The class as it was before this restore is in a new backup. To go back to it, run:
       npx peerlab class restore grades/backups/before-restore-1
     "

@@ -44,17 +44,17 @@ export class ClassRuns {
       roster: this.#roster,
       ...options,
     })
-    return this.#grade(request)
+    return this.gradeRequest(request)
   }
 
   /** Grades the class file, after replacing its text if there is one. */
   gradeFile(text?: string, options: OptionOverrides = {}): Promise<RunResult> {
     const path = this.path('class.yaml')
     if (text !== undefined) writeFileSync(path, text)
-    return this.#grade(withOverrides({ submissions: path }, options))
+    return this.gradeRequest(withOverrides({ submissions: path }, options))
   }
 
-  #grade(request: GradingRequest): Promise<RunResult> {
+  gradeRequest(request: GradingRequest): Promise<RunResult> {
     return this.run(async (context) =>
       gradeClass(
         context,

@@ -1,4 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs'
+import { sep } from 'node:path'
+import { expect } from 'vitest'
+import { gradeOptionList, toFlag } from '../../../cli/class/grade-options.ts'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
 import { uploadId } from '../../../cli/class/history/upload-ids.ts'
 import { ClassRuns } from './class-runs.ts'
@@ -39,7 +42,22 @@ export class UploadingClass extends ClassRuns {
   /** Runs the first `peerlab class` command with this name in a text. */
   paste(name: string, text: string) {
     const [command] = new RegExp(`(?<=^ +npx peerlab )class ${name} .*`, 'm').exec(text)
-    return call(command.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', '')))
+    return call(splitWords(command))
+  }
+
+  /** Runs every `class grade` and `class set` command in a text, with the fake grader. */
+  async pasteAll(text: string): Promise<void> {
+    for (const command of text.match(/(?<=^ +npx peerlab )class (?:grade|set) .*/gm) ?? []) {
+      const [, name, submissions, ...words] = splitWords(command)
+      if (name === 'set') {
+        expect(await call(splitWords(command))).toMatchObject({ code: 0 })
+        continue
+      }
+      const options = gradeOptionList
+        .map(([option]) => [option, words.filter((_, i) => words[i - 1] === toFlag(option)).join('\n')])
+        .filter(([, value]) => value !== '')
+      await this.gradeRequest({ submissions, ...Object.fromEntries(options) })
+    }
   }
 
   withdraw(...args: string[]) {
@@ -68,8 +86,12 @@ export class UploadingClass extends ClassRuns {
 
   hidePaths(text: string): string {
     return text
-      .replaceAll(this.out, 'grades')
-      .replace(/"(grades[^"]*)"/g, '$1')
+      .replaceAll(`${this.path('')}${sep}`, '')
+      .replace(/"((?:grades|class\.yaml)[^"]*)"/g, '$1')
       .replaceAll('\\', '/')
   }
+}
+
+export function splitWords(command: string): string[] {
+  return command.match(/(?:"[^"]*"|'[^']*'|\S)+/g).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'))
 }

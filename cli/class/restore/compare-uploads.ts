@@ -1,0 +1,123 @@
+import { formatScore, scoreIn } from '../history/grade-changes.ts'
+import { holdsTimeOf } from '../history/time-claims.ts'
+import { idAfterRereading, uploadId } from '../history/upload-ids.ts'
+import { displayName } from '../roster/student.ts'
+import { uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
+import { hasGivenTime, isInDoubt, timeOf } from '../submissions/upload.ts'
+import { labAssignments, type StoredTerm } from '../term/assignment.ts'
+import { describeTime, formatExactTime } from '../term/format-time.ts'
+import type { Change, ClassPair } from './class-pair.ts'
+
+export interface UploadChanges {
+  /** How many uploads the backup lacks, but the next run will read. */
+  readonly unreadCount: number
+  /** The uploads that neither the backup nor the files have, so that no later run can report them. */
+  readonly lost: readonly Change[]
+  /** The uploads that only the backup has, usually because they were withdrawn. */
+  readonly returned: readonly Change[]
+  readonly times: readonly Change[]
+}
+
+interface Upload extends LabSubmission {
+  /** Whether the instructor has set its time, or accepted one that another upload had first. */
+  readonly isCorrected: boolean
+}
+
+export function compareUploads(classes: ClassPair): UploadChanges {
+  const current = indexUploads(classes.current)
+  const saved = indexUploads(classes.saved)
+  const later = listWorkOnlyIn(current, saved)
+  // Undoing a restore can bring back whole labs, none of whose uploads were withdrawn.
+  const labs = labAssignments(classes.current).filter(({ settings }) => settings.labs.length > 0)
+  const returned = listWorkOnlyIn(saved, current).filter(({ lab }) => labs.some((each) => each.labs.includes(lab)))
+  const ids = new Set([...current.keys(), ...saved.keys()])
+  return {
+    unreadCount: later.filter(({ isArchived }) => !isArchived).length,
+    lost: later.filter(({ isArchived }) => isArchived).map((each) => describeLost(each, classes.current)),
+    returned: returned.map((each) => ({ text: nameUpload(each) })),
+    times: [...ids]
+      .filter((id) => changesTime(current.get(id), saved.get(id), classes.current))
+      .map((id) => describeTimeChange(current.get(id), saved.get(id), classes)),
+  }
+}
+
+/** An upload has a record for each download that has had it. We prefer one that the files still have. */
+function indexUploads({ uploads }: StoredTerm): Map<string, Upload> {
+  const present = uploads.filter(({ missing }) => missing !== 'absent')
+  const versions = Map.groupBy(present, workKey)
+  const index = new Map<string, Upload>()
+  for (const [id, records] of Map.groupBy(present, uploadId)) {
+    const upload = records.find(({ isArchived }) => !isArchived) ?? records[0]!
+    const isCorrected = timeOf(upload).setWhile !== undefined || isAccepted(upload, versions.get(workKey(upload))!)
+    index.set(id, { ...upload, isCorrected })
+  }
+  return index
+}
+
+/** Naming an untimed upload in the roster's `submission` column accepts it, even after that cell is cleared. */
+function isAccepted(upload: LabSubmission, versions: readonly LabSubmission[]): boolean {
+  if (isInDoubt(upload) || upload.handedInAt !== undefined) return false
+  const earlier = versions.slice(0, versions.indexOf(upload))
+  return earlier.some((each) => holdsTimeOf(each, upload) && timeOf(each).setWhile === undefined)
+}
+
+function listWorkOnlyIn(uploads: ReadonlyMap<string, Upload>, others: ReadonlyMap<string, Upload>): Upload[] {
+  return [...uploads.values()].filter((each) => each.missing === undefined && !others.has(uploadId(each)))
+}
+
+/** A reset or a typed time leaves no mark, so we look for any time that the next run won't take from the files. */
+function changesTime(current: Upload | undefined, saved: Upload | undefined, term: StoredTerm): boolean {
+  if (current === undefined) return saved!.isCorrected
+  if (saved !== undefined && willBeOverruled(current, saved)) return true
+  const { at, setWhile } = timeOf(current)
+  if (saved !== undefined && at === timeOf(saved).at) {
+    const isSetInOne = (setWhile === undefined) !== (timeOf(saved).setWhile === undefined)
+    return isSetInOne || (current.isCorrected && isInDoubt(saved)) || (saved.isCorrected && isInDoubt(current))
+  }
+  if (current.isCorrected || saved?.isCorrected) return true
+  const hasPenalty = labAssignments(term).some(({ labs, settings }) => labs.includes(current.lab) && settings.late)
+  if (!hasPenalty && !hasGivenTime(current)) return false
+  const isInFiles = !current.isArchived && at === current.shownTime?.at
+  if (saved === undefined) return !current.isArchived && !isInFiles
+  return !(isInFiles && hasGivenTime(current) && at !== saved.shownTime?.at)
+}
+
+/** Even if both classes have the same set time, the next run replaces it if the roster's time is new to the backup. */
+function willBeOverruled(current: Upload, saved: Upload): boolean {
+  const { at, rejectedAt } = timeOf(current)
+  const hasNewRosterTime = rejectedAt !== undefined && rejectedAt !== timeOf(saved).rejectedAt
+  return current.isCorrected && !current.isArchived && at === timeOf(saved).at && hasNewRosterTime
+}
+
+function describeTimeChange(current: Upload | undefined, saved: Upload | undefined, classes: ClassPair): Change {
+  const { timeZone } = classes.current.settings
+  const isReread = saved === undefined && !current!.isArchived
+  const isFromFiles = isReread || (current && saved && willBeOverruled(current, saved))
+  const restored = isFromFiles ? 'the time in your files' : describeUploadTime(saved, timeZone)
+  const text = `${nameUpload(current ?? saved!)}: ${describeUploadTime(current, timeZone)} → ${restored}`
+  if (current === undefined || (saved === undefined && !isReread)) return { text }
+  const { at } = timeOf(current)
+  if (at === null || isInDoubt(current)) return { text }
+  const id = isReread ? idAfterRereading(current, classes.saved.uploads) : uploadId(current)
+  return {
+    text: id === uploadId(current) ? text : `${text} (to set it again, use the ID ${id})`,
+    options: `--set-time ${id}=${formatExactTime(at, timeZone).replace(' ', 'T')}`,
+  }
+}
+
+function describeUploadTime(upload: Upload | undefined, timeZone: string | undefined): string {
+  if (upload === undefined) return 'not stored'
+  const { at } = timeOf(upload)
+  if (at === null || isInDoubt(upload)) return 'untimed'
+  return `${describeTime(at, timeZone)}${upload.isCorrected ? ' (set by you)' : ''}`
+}
+
+function describeLost(upload: LabSubmission, { history }: StoredTerm): Change {
+  const before = new Map(history.students).get(upload.owners?.[0]?.id ?? uploadName(upload))
+  return { text: `${nameUpload(upload)} (grade before the restore: ${formatScore(scoreIn(before, upload.lab))})` }
+}
+
+function nameUpload(upload: LabSubmission): string {
+  const owners = upload.owners?.map(displayName).join(' and ') || uploadName(upload)
+  return `${owners}, ${upload.lab}, upload ${uploadId(upload)}`
+}

@@ -1,0 +1,80 @@
+import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { DatabaseSync } from 'node:sqlite'
+import { beforeEach, expect, it } from 'vitest'
+import { splitWords, UploadingClass } from '../../support/uploading-class.ts'
+
+let runs, path, undo
+beforeEach(async () => {
+  runs = new UploadingClass()
+  path = runs.path('grades/class.sqlite')
+  await runs.download({ ann: [8, 'deliver once'], bob: [8, 'once'] })
+  undo = (await runs.withdraw('ann')).stdout
+})
+
+function execute(statement: string): void {
+  const database = new DatabaseSync(path)
+  database.exec(statement)
+  database.close()
+}
+
+/** No read uses this index, so the damage only shows in a write. */
+function damageIndex(): void {
+  const database = new DatabaseSync(path)
+  const { rootpage } = database.prepare("SELECT * FROM sqlite_schema WHERE name = 'sqlite_autoindex_records_1'").get()
+  database.close()
+  writeFileSync(path, readFileSync(path).fill(0xff, (rootpage - 1) * 4096, rootpage * 4096))
+}
+
+const readIfPresent = (file: string) => (existsSync(file) ? readFileSync(file, 'base64') : undefined)
+const readError = async () => runs.hidePaths((await runs.paste('restore', undo)).stderr)
+
+it.each([
+  ['is missing', () => rmSync(path)],
+  ['is empty', () => truncateSync(path)],
+  ['is truncated', () => truncateSync(path, 9000)],
+  ['is text', () => writeFileSync(path, 'id,grade')],
+  ["is another application's", () => execute('PRAGMA application_id = 7')],
+  ['has a damaged row', () => execute("UPDATE uploads SET json = '{'")],
+  ['has a damaged index', damageIndex],
+])('gives steps that restore the class and overwrite nothing if the database %s', async (_, damage) => {
+  writeFileSync(`${path}.damaged`, 'an earlier one')
+  damage()
+  const before = [`${path}.damaged`, path].map(readIfPresent)
+  const { code, stderr } = await runs.paste('restore', undo)
+  expect(code).toBe(2)
+  for (const [command, from, to] of stderr.match(/^ +(?:mv|cp) .*/gm).map(splitWords)) {
+    const run = command === 'mv' ? renameSync : copyFileSync
+    run(from, to)
+  }
+  await runs.paste('restore', stderr)
+  expect(runs.weekScores).toEqual(['20', '10'])
+  expect([`${path}.damaged`, `${path}.damaged-2`].map(readIfPresent)).toEqual(before)
+})
+
+it("says what it can't recover from an empty database", async () => {
+  truncateSync(path)
+  await expect(await readError()).toMatchFileSnapshot('snapshots/empty-database.txt')
+})
+
+it("says what it can't recover from a missing database", async () => {
+  rmSync(path)
+  await expect(await readError()).toMatchFileSnapshot('snapshots/missing-database.txt')
+})
+
+it("doesn't suggest replacing a newer Peerlab's database", async () => {
+  execute('PRAGMA user_version = 4')
+  expect(await readError()).toMatchInlineSnapshot(`
+    "Error: grades/class.sqlite is from a newer version of Peerlab.
+    Update Peerlab, and run this command again.
+    "
+  `)
+})
+
+it('suggests another backup if this one is damaged', async () => {
+  truncateSync(runs.path('grades/backups/before-withdraw-1/class.sqlite'), 9000)
+  expect(await readError()).toMatchInlineSnapshot(`
+    "Error: Couldn't open grades/backups/before-withdraw-1/class.sqlite: database disk image is malformed.
+    Nothing was changed. Choose another backup in grades/backups.
+    "
+  `)
+})
