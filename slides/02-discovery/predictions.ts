@@ -5,7 +5,7 @@ export const bootnodeDeath: Prediction = {
   id: 'discovery-bootnode',
   question:
     '31 nodes join over 20 s. After 10 s, the only bootnode crashes for good. Which nodes are connected at the end?',
-  recap: 'Who is connected after the bootnode crashes?',
+  recap: 'Who is connected if the bootnode crashes after 10 s?',
   options: ['none, not even the first 11', 'the 11 that had already joined', 'all 31, even the 20 latecomers'],
   answer: 1,
 }

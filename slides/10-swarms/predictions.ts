@@ -25,7 +25,7 @@ export const brokenTree: Prediction = {
   id: 'swarms-tree',
   question:
     'A live stream reaches 96 viewers through one binary tree. Five viewers fail. How much do the other 91 lose?',
-  recap: 'If 5 of 96 viewers fail, how much do the others lose?',
+  recap: 'If 5 of 96 viewers in one tree fail, how much do the others lose?',
   options: ['nothing', 'about 5% of the video', 'about 12%', 'nearly all of it'],
   order: [3, 2, 1, 0],
   answer: 2,

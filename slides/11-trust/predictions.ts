@@ -6,7 +6,7 @@ export const clique: Prediction = {
   question:
     '27 honest peers rate each other. In each round, 1% of their trust goes to a clique of three that trusts only ' +
     'itself. What share of all trust does the clique hold after 300 rounds?',
-  recap: 'How much of the trust does the clique end up with?',
+  recap: 'Without pre-trusted peers, how much trust does the clique get?',
   options: ['about 1%', 'about 10%', 'about half', 'nearly all'],
   answer: 3,
 }
@@ -16,7 +16,7 @@ export const decoys: Prediction = {
   question:
     '54 of 60 copies of a song are decoys. 539 users each download a random copy and share it. They check half of all downloads, and ' +
     'retry if they find a decoy. What share of copies are decoys at the end?',
-  recap: 'What share of the copies are decoys at the end?',
+  recap: 'If half of the downloads are checked, what share of copies are decoys?',
   options: ['about 90%', 'about 60%', 'about 30%', 'hardly any'],
   answer: 1,
 }

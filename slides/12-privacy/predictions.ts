@@ -6,7 +6,7 @@ export const listener: Prediction = {
   question:
     '60 nodes flood messages. An eavesdropper is connected to all of them, and guesses that the first node to send it a ' +
     'message is the source. How often is it right?',
-  recap: 'How often does the eavesdropper guess the source?',
+  recap: 'With 8 links per node, how often is the source identified?',
   options: ['1 time in 60', '1 time in 10', '3 times in 10', 'nearly always'],
   order: [3, 2, 1, 0],
   answer: 2,

@@ -46,7 +46,7 @@ export const modelPoisoning: Prediction = {
   question:
     'A model trained by 100 devices is 98% accurate. In each round, the aggregator averages their updates. Now one device ' +
     'turns malicious. How accurate is the model after 20 more rounds?',
-  recap: 'How accurate is the model with one malicious device?',
+  recap: 'With the mean and one malicious device, how accurate is the model?',
   options: ['about 97%', 'about 90%', 'about 50%', 'about 20%'],
   answer: 3,
 }
