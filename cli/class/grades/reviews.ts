@@ -31,7 +31,7 @@ export interface Review {
   readonly uploadIds?: readonly string[]
   /** Set if it has a `timeKey`, but also has reasons that a manual grade would settle. */
   readonly mayBeTooLow?: boolean
-  /** Set if it has no `timeKey`, but today's files would give a lower grade. */
+  /** Set if it has no `timeKey`, but today's files would lower it, or move its late days. */
   readonly mayBeTooHigh?: true
   /** Set if it asks for an untimed upload's time. */
   readonly needsTime?: true

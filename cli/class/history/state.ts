@@ -59,8 +59,12 @@ export function readSnapshot(path: string, options: OpenOptions): ClassSnapshot 
     const term = state.read()
     const results = new Map<string, LabReport>()
     for (const { digest } of term?.labSubmissions ?? []) {
-      const report = state.result(digest)
-      if (report !== undefined) results.set(digest!, report)
+      try {
+        const report = state.result(digest)
+        if (report !== undefined) results.set(digest!, report)
+      } catch {
+        // The results are only a cache, so a damaged one mustn't cost the rest of the class.
+      }
     }
     return term && { term, results }
   } catch (error) {

@@ -11,6 +11,9 @@ import { activeAssignments, scoredAssignments, type LabAssignment } from '../ter
 import { formatExactTime } from '../term/format-time.ts'
 import { findRenames, type Change, type ClassPair } from './class-pair.ts'
 
+/** The first releases stored that a key or a roster was used, but not its path. */
+const unknownValue = ''
+
 export function compareSettings(classes: ClassPair): Change[] {
   const hasClassFile = classes.current.settings.classFile !== undefined
   return [
@@ -80,7 +83,8 @@ function compareRevisions({ current, saved }: ClassPair): Change[] {
 
 function compareSavedOptions({ current, saved }: ClassPair): Change[] {
   return listSavedOptions({ current, saved })
-    .filter(({ value, restored }) => value !== restored)
+    .filter(({ value, restored }) => value !== restored && restored !== unknownValue)
+    .filter(({ flag }) => flag !== '--due' || current.settings.due !== saved.settings.due)
     .map(({ flag, value, restored }) => ({ text: `${flag}: ${value} → ${restored}` }))
 }
 
@@ -95,7 +99,7 @@ export function listSavedOptions({ current, saved }: Pick<ClassPair, 'current' |
   const values = new Map(Object.entries(current.settings.savedOptions ?? {}))
   const restored = new Map(Object.entries(saved.settings.savedOptions ?? {}))
   return gradeOptionList
-    .filter(([name]) => values.get(name) || restored.get(name))
+    .filter(([name]) => (values.has(name) || restored.has(name)) && values.get(name) !== unknownValue)
     .map(([name]) => ({
       flag: toFlag(name),
       value: values.get(name) ?? 'none',

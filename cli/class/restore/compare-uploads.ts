@@ -3,7 +3,7 @@ import { holdsTimeOf } from '../history/time-claims.ts'
 import { idAfterRereading, uploadId } from '../history/upload-ids.ts'
 import { displayName } from '../roster/student.ts'
 import { uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
-import { hasGivenTime, isInDoubt, timeOf } from '../submissions/upload.ts'
+import { hasGivenTime, isInDoubt, mayBeSameUpload, timeOf } from '../submissions/upload.ts'
 import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import { describeTime, formatExactTime } from '../term/format-time.ts'
 import type { Change, ClassPair } from './class-pair.ts'
@@ -25,7 +25,7 @@ interface Upload extends LabSubmission {
 
 export function compareUploads(classes: ClassPair): UploadChanges {
   const current = indexUploads(classes.current)
-  const saved = indexUploads(classes.saved)
+  const saved = withCurrentIds(indexUploads(classes.saved), current)
   const later = listWorkOnlyIn(current, saved)
   // Undoing a restore can bring back whole labs, none of whose uploads were withdrawn.
   const labs = labAssignments(classes.current).filter(({ settings }) => settings.labs.length > 0)
@@ -54,6 +54,21 @@ function indexUploads({ uploads }: StoredTerm): Map<string, Upload> {
   return index
 }
 
+/** An upload can get another ID when it's read again after a withdrawal or a restore. */
+function withCurrentIds(saved: ReadonlyMap<string, Upload>, current: ReadonlyMap<string, Upload>): Map<string, Upload> {
+  const index = new Map(saved)
+  const unpaired = Map.groupBy(listWorkOnlyIn(current, saved), workKey)
+  for (const upload of listWorkOnlyIn(saved, current)) {
+    const reread = unpaired
+      .get(workKey(upload))
+      ?.find((each) => mayBeSameUpload(upload, each) && each.shownTime?.at === upload.shownTime?.at)
+    if (reread === undefined || index.has(uploadId(reread))) continue
+    index.delete(uploadId(upload))
+    index.set(uploadId(reread), upload)
+  }
+  return index
+}
+
 /** Naming an untimed upload in the roster's `submission` column accepts it, even after that cell is cleared. */
 function isAccepted(upload: LabSubmission, versions: readonly LabSubmission[]): boolean {
   if (isInDoubt(upload) || upload.handedInAt !== undefined) return false
@@ -62,24 +77,31 @@ function isAccepted(upload: LabSubmission, versions: readonly LabSubmission[]): 
 }
 
 function listWorkOnlyIn(uploads: ReadonlyMap<string, Upload>, others: ReadonlyMap<string, Upload>): Upload[] {
-  return [...uploads.values()].filter((each) => each.missing === undefined && !others.has(uploadId(each)))
+  return [...uploads].filter(([id, { missing }]) => missing === undefined && !others.has(id)).map(([, each]) => each)
+}
+
+function changesTime(current: Upload | undefined, saved: Upload | undefined, term: StoredTerm): boolean {
+  if (current === undefined) return saved!.isCorrected
+  if (saved !== undefined && timeOf(current).at === timeOf(saved).at)
+    return isConfirmedOnlyIn(current, saved) || isConfirmedOnlyIn(saved, current) || willBeOverruled(current, saved)
+  if (current.isCorrected || saved?.isCorrected) return true
+  // File dates change with every download, and only matter if there's a late penalty.
+  const hasPenalty = labAssignments(term).some(({ labs, settings }) => labs.includes(current.lab) && settings.late)
+  return (hasPenalty || hasGivenTime(current)) && losesUnmarkedTime(current, saved)
+}
+
+function isConfirmedOnlyIn(upload: Upload, other: Upload): boolean {
+  if (timeOf(upload).setWhile !== undefined) return timeOf(other).setWhile === undefined
+  return upload.isCorrected && isInDoubt(other)
 }
 
 /** A reset or a typed time leaves no mark, so we look for any time that the next run won't take from the files. */
-function changesTime(current: Upload | undefined, saved: Upload | undefined, term: StoredTerm): boolean {
-  if (current === undefined) return saved!.isCorrected
-  if (saved !== undefined && willBeOverruled(current, saved)) return true
-  const { at, setWhile } = timeOf(current)
-  if (saved !== undefined && at === timeOf(saved).at) {
-    const isSetInOne = (setWhile === undefined) !== (timeOf(saved).setWhile === undefined)
-    return isSetInOne || (current.isCorrected && isInDoubt(saved)) || (saved.isCorrected && isInDoubt(current))
-  }
-  if (current.isCorrected || saved?.isCorrected) return true
-  const hasPenalty = labAssignments(term).some(({ labs, settings }) => labs.includes(current.lab) && settings.late)
-  if (!hasPenalty && !hasGivenTime(current)) return false
-  const isInFiles = !current.isArchived && at === current.shownTime?.at
-  if (saved === undefined) return !current.isArchived && !isInFiles
-  return !(isInFiles && hasGivenTime(current) && at !== saved.shownTime?.at)
+function losesUnmarkedTime(current: Upload, saved: Upload | undefined): boolean {
+  if (current.isArchived) return saved !== undefined
+  const { at } = timeOf(current)
+  if (at !== current.shownTime?.at) return true
+  // A stored time only gives way to a roster's or a platform's time that it hasn't already overruled.
+  return saved !== undefined && (!hasGivenTime(current) || at === saved.shownTime?.at)
 }
 
 /** Even if both classes have the same set time, the next run replaces it if the roster's time is new to the backup. */
@@ -98,7 +120,7 @@ function describeTimeChange(current: Upload | undefined, saved: Upload | undefin
   if (current === undefined || (saved === undefined && !isReread)) return { text }
   const { at } = timeOf(current)
   if (at === null || isInDoubt(current)) return { text }
-  const id = isReread ? idAfterRereading(current, classes.saved.uploads) : uploadId(current)
+  const id = isReread ? idAfterRereading(current, classes.saved.uploads) : uploadId(saved!)
   return {
     text: id === uploadId(current) ? text : `${text} (to set it again, use the ID ${id})`,
     options: `--set-time ${id}=${formatExactTime(at, timeZone).replace(' ', 'T')}`,

@@ -25,7 +25,7 @@ export function describeRestore(classes: ClassPair, regrades: readonly Change[],
   if (hasImportFiles) {
     outdated.push(
       "Warning: The files to import come from the backup's platform export, so they could overwrite your later edits there.",
-      'Export the roster from your platform, and grade again before importing any of them.',
+      "Download a new export (on Moodle, each assignment's worksheet), and grade again before importing any of them.",
     )
   }
   const withdraw = `npx peerlab class withdraw <student> --upload <id> --out ${quoteVerbatim(classes.folder)}`
@@ -80,9 +80,13 @@ function describeNextSteps(classes: ClassPair, changes: readonly Change[], needs
   const options = changes.flatMap((each) => each.options ?? [])
   const commands = changes.flatMap((each) => each.command ?? [])
   const grade = ['npx peerlab class grade', ...listGradingArguments(classes), ...options].join(' ')
-  if (options.length + commands.length === 0) return needsGrading ? ['To grade again, run:', `  ${grade}`] : []
+  const hasEntries = options.length + commands.length > 0
+  if (!hasEntries && !needsGrading) return []
   return [
-    'To grade again and re-enter what you had before this restore, run the following in order. Leave out anything that you no longer want.',
+    ...(classes.current.settings.anyway ? ['Your last run used --anyway, so add that again if it still applies.'] : []),
+    hasEntries
+      ? 'To grade again and re-enter what you had before this restore, run the following in order. Leave out anything that you no longer want.'
+      : 'To grade again, run:',
     ...[grade, ...commands].map((command) => `  ${command}`),
   ]
 }

@@ -7,30 +7,53 @@ import { restoreCommand } from '../history/backups.ts'
 import { readSnapshot, stateFile, type ClassSnapshot } from '../history/state.ts'
 import { quoteVerbatim } from '../shell-quote.ts'
 
-/** SQLITE_CORRUPT, which is also the low byte of its extended result codes. */
 const sqliteCorrupt = 11
+/** SQLITE_PERM, SQLITE_BUSY, SQLITE_READONLY, and SQLITE_CANTOPEN, none of which means damage. */
+const sqliteUnavailable = [3, 5, 8, 14]
 
 /** Returns undefined if the directory has no class. */
 export function readBackup(backup: string, folder: string): ClassSnapshot | undefined {
   const fix = `Nothing was changed. Choose another backup in ${join(folder, 'backups')}.`
-  return readSnapshot(join(backup, stateFile), { directory: folder, fix })
+  return readDatabase(join(backup, stateFile), folder, fix)
 }
 
 /** If the database is damaged or missing, the error says how to replace it with the backup's. */
 export function readCurrentClass(backup: string, folder: string): ClassSnapshot {
   const path = join(folder, stateFile)
   const fix = describeRecovery(backup, path)
-  const snapshot = readSnapshot(path, { directory: folder, fix })
+  const snapshot = readDatabase(path, folder, fix)
   if (snapshot !== undefined) return snapshot
   throw new UsageError(`The class's database, ${path}, ${existsSync(path) ? 'is empty' : "doesn't exist"}.`, fix)
 }
 
 /** Some damage only shows when we write. Returns any other error as it is. */
 export function explainDamage(error: unknown, backup: string, folder: string): unknown {
-  const { errcode = 0, message } = error as Error & { readonly errcode?: number }
-  if ((errcode & 0xff) !== sqliteCorrupt) return error
+  if (sqliteCodeOf(error) !== sqliteCorrupt) return error
   const path = join(folder, stateFile)
-  return new UsageError(`Couldn't write to ${path}: ${message}.`, describeRecovery(backup, path), error)
+  return new UsageError(
+    `Couldn't write to ${path}: ${(error as Error).message}.`,
+    describeRecovery(backup, path),
+    error,
+  )
+}
+
+function readDatabase(path: string, folder: string, fixIfDamaged: string): ClassSnapshot | undefined {
+  try {
+    return readSnapshot(path, { directory: folder, fix: fixIfDamaged })
+  } catch (error) {
+    const { message, cause } = error as Error
+    if (!sqliteUnavailable.includes(sqliteCodeOf(cause))) throw error
+    throw new UsageError(
+      message,
+      'Close any program that has the file open, check its permissions, and try again.',
+      cause,
+    )
+  }
+}
+
+/** Returns the primary result code, or 0 if the error isn't SQLite's. */
+function sqliteCodeOf(error: unknown): number {
+  return ((error as { readonly errcode?: number } | undefined)?.errcode ?? 0) & 0xff
 }
 
 function describeRecovery(backup: string, path: string): string {

@@ -85,11 +85,12 @@ export function withFindings({ assignment, grades }: GradedAssignment, findings:
   })
   const isRepeated = ({ student, uploadIds = [] }: Review): boolean =>
     uploadIds.some((id) => byStudent.get(student.id)?.some(({ review }) => review?.uploadIds?.includes(id)))
-  const found = own.flatMap(({ student, lab, review = [], whileUntimed = review }) => {
+  const found = own.flatMap(({ student, lab, review, whileUntimed }) => {
     const isUntimed = grades.reviews.some(
       (each) => each.needsTime && each.student.id === student.id && each.lab === lab,
     )
-    return isUntimed ? whileUntimed : review
+    if (isUntimed && whileUntimed !== undefined) return whileUntimed
+    return review === undefined ? [] : [review]
   })
   const reviews = [...grades.reviews.filter((each) => !isRepeated(each)), ...found]
   return { assignment, grades: { ...grades, all, reviews } }

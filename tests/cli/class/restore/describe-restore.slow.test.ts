@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { backUpClass } from '../../../../cli/class/history/backups.ts'
 import { readStoredClass } from '../../../../cli/class/history/state.ts'
 import { regradeClass } from '../../../../cli/class/regrade-class.ts'
+import { copyRelease } from '../../../released/releases.ts'
 import { keywordGrader, writeFiles } from '../../support/class.ts'
 import { call } from '../../support/peerlab.ts'
 import { UploadingClass } from '../../support/uploading-class.ts'
@@ -132,6 +133,7 @@ describe('times', () => {
     await setTime('ann: laws', '2026-11-16T09:00')
     await setTime('bob: merge', '2026-11-18T09:00')
     await expectRoundTrip('later-week')
+    expect(report(await restore('before-restore-1')), 'the same times, although one ID differs').toBe('')
     await restore()
     await expectReport(await restore('before-restore-1'), 'later-week-undone')
   })
@@ -193,6 +195,26 @@ describe('other decisions', () => {
     runs.setRoster('id,name\nann,Ann Ash\ns2,Robin Wood')
     await runs.download(uploads, { seminar: talk, talk: other })
     await expectReport((await restore()).replace(/(?<=revision 1 → )\d+/, '<latest>'), 'formerly')
+  })
+
+  it("mentions --anyway, but doesn't pass it for files that may have changed", async () => {
+    await runs.download(uploads)
+    backUp()
+    await runs.download(uploads, { talk })
+    await runs.gradeFile(undefined, { anyway: true })
+    await expectReport(await restore(), 'anyway')
+  })
+
+  it("doesn't report the options that the first release stored in another way", async () => {
+    copyRelease('1ec9040', runs.path(''))
+    const [submissions, out, key, file] = ['class-in', 'marks', 'class.key', 'roster.csv'].map((each) =>
+      runs.path(each),
+    )
+    const options = { due: '2026-11-30T18:00+01:00', late: '10%/day', oralExams: false }
+    await runs.gradeRequest({ submissions, out, key, roster: file, ...options })
+    const { code, stdout } = await call(['class', 'restore', runs.path('marks/backups/before-upgrade-1')])
+    expect(code).toBe(0)
+    expect(stdout.match(/^ +--.*/gm)).toBeNull()
   })
 
   it('names a regraded task whose results go back', async () => {

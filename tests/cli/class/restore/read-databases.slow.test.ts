@@ -1,4 +1,13 @@
-import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs'
 import { DatabaseSync } from 'node:sqlite'
 import { beforeEach, expect, it } from 'vitest'
 import { splitWords, UploadingClass } from '../../support/uploading-class.ts'
@@ -68,6 +77,21 @@ it("doesn't suggest replacing a newer Peerlab's database", async () => {
     Update Peerlab, and run this command again.
     "
   `)
+})
+
+it("doesn't suggest replacing a database that it merely can't open", async () => {
+  rmSync(path)
+  mkdirSync(`${path}/directory`, { recursive: true })
+  expect((await readError()).split('\n').slice(1)).toEqual([
+    'Close any program that has the file open, check its permissions, and try again.',
+    '',
+  ])
+})
+
+it('restores a class in which only a cached result is damaged', async () => {
+  execute("UPDATE results SET json = '{'")
+  await runs.paste('restore', undo)
+  expect(runs.weekScores).toEqual(['20', '10'])
 })
 
 it('suggests another backup if this one is damaged', async () => {
