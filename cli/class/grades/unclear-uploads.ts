@@ -28,7 +28,7 @@ export function describeUntimed(
     return [
       `the version of ${name} that Peerlab read at ${describeTime(latest, timeZone)} was overwritten before its time was known`,
       anyway
-        ? `that version doesn't count unless you grade again with ${setTimeOption(upload)}`
+        ? `that version is left out, but could raise the grade; to count it, grade again with ${setTimeOption(upload)}`
         : `grade again with ${setTimeOption(upload)}, or leave that version out with --anyway`,
     ]
   }

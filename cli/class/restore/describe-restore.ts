@@ -40,8 +40,12 @@ export function describeRestore(classes: ClassPair, regrades: readonly Change[],
     ),
     ...section('Manual grades that changed:', grades),
     ...section('Submission times that changed:', times),
-    ...section('Other decisions that the restore took back:', others),
+    ...section(
+      'Warning: Peerlab no longer knows that it wrote these grades, so it would keep them as your edits. If the platform has one, clear that cell before you export:',
+      findForgottenExports(classes),
+    ),
     ...outdated,
+    ...section('Other decisions that the restore took back:', others),
     ...describeNextSteps(classes, [...times, ...others, ...grades], outdated.length + others.length > 0),
   ]
 }
@@ -59,6 +63,21 @@ function findMissingStudents({ current, saved, followStudent }: ClassPair): stri
   return listStudents(current.settings)
     .filter((student) => !restored.has(identityKey(student)))
     .map(displayName)
+}
+
+/** A restore keeps the record of what we wrote for the platform only for the IDs that the backup has. */
+function findForgottenExports({ current, saved }: ClassPair): Change[] {
+  const restored = new Map(saved.history.students)
+  const histories = new Map(current.history.students)
+  return listStudents(current.settings)
+    .filter(({ id }) => !restored.has(id))
+    .flatMap((student) =>
+      (histories.get(student.id)?.exported ?? [])
+        .filter(({ values }) => values.length > 0)
+        .map(({ labs, values }) => ({
+          text: `${displayName(student)}, ${labs.join(' and ')}: ${[...new Set(values)].join(' or ')}`,
+        })),
+    )
 }
 
 /** Includes those that the backup lists, but has no grades for. */
@@ -92,9 +111,10 @@ function describeNextSteps(classes: ClassPair, changes: readonly Change[], needs
 }
 
 function listGradingArguments(classes: ClassPair): string[] {
-  const { classFile, savedOptions } = classes.current.settings
+  const { classFile, savedOptions, oralExams } = classes.current.settings
   const out = `--out ${quoteVerbatim(classes.folder)}`
   if (classFile !== undefined) return [quoteVerbatim(classFile), out]
   const options = listSavedOptions(classes).map(({ flag, value }) => `${flag} ${quoteVerbatim(value)}`)
+  if (oralExams === false) options.push('--no-oral-exams')
   return [quoteVerbatim(savedOptions?.submissions ?? 'SUBMISSIONS'), out, ...options]
 }

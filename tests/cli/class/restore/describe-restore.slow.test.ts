@@ -249,3 +249,15 @@ it("says to grade again before importing, because the file lacks the platform's 
   await runs.gradeFile()
   await expectRoundTrip('import-files')
 })
+
+it("names the grades that it wrote for a later student, which would look like the instructor's edits", async () => {
+  const canvas = 'Student,ID,Section,Gossip (1)\nPoints Possible,,,100\nAnn,ann,A,\nBob,bob,A,\n'
+  runs.setRoster(canvas)
+  await runs.download(uploads)
+  backUp()
+  runs.setRoster(`${canvas}Cem,cem,A,\n`)
+  await runs.download({ ...uploads, cem: [8, 'once'] })
+  await runs.download({ ...uploads, cem: [8, 'once'] }, { talk })
+  await runs.set('cem', '20', 'talk')
+  await expectRoundTrip('forgotten-exports')
+})
