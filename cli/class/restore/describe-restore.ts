@@ -7,6 +7,7 @@ import { displayName, listStudents } from '../roster/student.ts'
 import { quoteVerbatim } from '../shell-quote.ts'
 import { labAssignments, scoredAssignments, type Assignment } from '../term/assignment.ts'
 import type { Change, ClassPair } from './class-pair.ts'
+import { compareExports } from './compare-exports.ts'
 import { compareManualGrades } from './compare-manual-grades.ts'
 import { compareSettings, listSavedOptions } from './compare-settings.ts'
 import { compareUploads } from './compare-uploads.ts'
@@ -15,7 +16,8 @@ import { compareUploads } from './compare-uploads.ts'
 export function describeRestore(classes: ClassPair, regrades: readonly Change[], hasImportFiles: boolean): string[] {
   const { unreadCount, lost, returned, times } = compareUploads(classes)
   const grades = compareManualGrades(classes)
-  const others = [...compareSettings(classes), ...regrades]
+  const { written, edited } = compareExports(classes)
+  const others = [...compareSettings(classes), ...regrades, ...edited]
   const outdated = [
     ...listMissing('Students', findMissingStudents(classes)),
     ...listMissing('Assignments', findMissingAssignments(classes)),
@@ -41,8 +43,9 @@ export function describeRestore(classes: ClassPair, regrades: readonly Change[],
     ...section('Manual grades that changed:', grades),
     ...section('Submission times that changed:', times),
     ...section(
-      'Warning: Peerlab no longer knows that it wrote these grades, so it would keep them as your edits. If the platform has one, clear that cell before you export:',
-      findForgottenExports(classes),
+      'Warning: Peerlab no longer knows that it wrote these grades, so it would keep them as your edits. ' +
+        'Before you export, clear each cell on the platform that still has exactly this value:',
+      written,
     ),
     ...outdated,
     ...section('Other decisions that the restore took back:', others),
@@ -63,21 +66,6 @@ function findMissingStudents({ current, saved, followStudent }: ClassPair): stri
   return listStudents(current.settings)
     .filter((student) => !restored.has(identityKey(student)))
     .map(displayName)
-}
-
-/** A restore keeps the record of what we wrote for the platform only for the IDs that the backup has. */
-function findForgottenExports({ current, saved }: ClassPair): Change[] {
-  const restored = new Map(saved.history.students)
-  const histories = new Map(current.history.students)
-  return listStudents(current.settings)
-    .filter(({ id }) => !restored.has(id))
-    .flatMap((student) =>
-      (histories.get(student.id)?.exported ?? [])
-        .filter(({ values }) => values.length > 0)
-        .map(({ labs, values }) => ({
-          text: `${displayName(student)}, ${labs.join(' and ')}: ${[...new Set(values)].join(' or ')}`,
-        })),
-    )
 }
 
 /** Includes those that the backup lists, but has no grades for. */

@@ -261,3 +261,16 @@ it("names the grades that it wrote for a later student, which would look like th
   await runs.set('cem', '20', 'talk')
   await expectRoundTrip('forgotten-exports')
 })
+
+it("names a later student's imported grade that the instructor edited on the platform", async () => {
+  const canvas = 'Student,ID,Section,Gossip (1),talk (2)\nPoints Possible,,,100,20\nAnn,ann,A,,\nBob,bob,A,,\n'
+  runs.setRoster(canvas)
+  await runs.download(uploads, { talk })
+  backUp()
+  write({ 'talk.csv': 'id,grade\ncem,13\ndee,14' })
+  runs.setRoster(`${canvas}Cem,cem,A,,\nDee,dee,A,,\nEve,eve,A,,\n`)
+  await runs.gradeFile()
+  runs.setRoster(`${canvas}Cem,cem,A,,19\nDee,dee,A,,14\nEve,eve,A,,\n`)
+  await runs.gradeFile()
+  await expectReport(await restore(), 'forgotten-edits')
+})
