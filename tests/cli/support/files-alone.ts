@@ -42,8 +42,10 @@ function checkEntries(entries, output: string): void {
   assert(grades.size === graded.length, `A student has two entries for one lab:\n${output}`)
   for (const { text, isQuestion } of entries) {
     if (isQuestion) assert.doesNotMatch(text, /withdraw/)
-    for (const [, id] of text.matchAll(/upload (\w+) is stored .* that code/g))
-      assert(text.includes(`--upload ${id}`), `Nothing offers to withdraw the overwritten upload:\n${text}`)
+    for (const [, id] of text.matchAll(/upload (\w+) is stored .* that code/g)) {
+      const advice = isQuestion ? `upload ${id} needs no action unless it's the wrong file` : `--upload ${id}`
+      assert(text.includes(advice), `The overwritten upload's entry lacks "${advice}":\n${text}`)
+    }
     if (text.includes("today's files alone")) assert.match(text, /--upload|--set-time|--reset-times/)
   }
 }
