@@ -262,15 +262,19 @@ it("names the grades that it wrote for a later student, which would look like th
   await expectRoundTrip('forgotten-exports')
 })
 
-it("names a later student's imported grade that the instructor edited on the platform", async () => {
-  const canvas = 'Student,ID,Section,Gossip (1),talk (2)\nPoints Possible,,,100,20\nAnn,ann,A,,\nBob,bob,A,,\n'
-  runs.setRoster(canvas)
-  await runs.download(uploads, { talk })
+it('names an edit of an imported grade on the platform only if losing it changes that grade', async () => {
+  const gradeWith = (...rows) => {
+    runs.setRoster(['Student,ID,Section,talk (2)', 'Points Possible,,,20', 'Ann,ann,A,', ...rows].join('\n'))
+    return runs.download(uploads, { talk })
+  }
+  write({ 'talk.csv': 'id,grade\nbob,11' })
+  await gradeWith('Bob Birch,bob,A,')
   backUp()
-  write({ 'talk.csv': 'id,grade\ncem,13\ndee,14' })
-  runs.setRoster(`${canvas}Cem,cem,A,,\nDee,dee,A,,\nEve,eve,A,,\n`)
-  await runs.gradeFile()
-  runs.setRoster(`${canvas}Cem,cem,A,,19\nDee,dee,A,,14\nEve,eve,A,,\n`)
-  await runs.gradeFile()
+  write({ 'talk.csv': 'id,grade\nbob,11\ncem,13\ndee,14\neve,15' })
+  await gradeWith('Bob Birch,bob,A,', 'Cem,cem,A,', 'Dee,dee,A,', 'Eve,eve,A,')
+  write({ 'talk.csv': 'id,grade\nbob,11\ncem,13\ndee,14\neve,18' })
+  await gradeWith('Bob Birch,s2,A,17', 'Cem,cem,A,19', 'Dee,dee,A,EX', 'Eve,eve,A,18')
   await expectReport(await restore(), 'forgotten-edits')
+  await runs.gradeFile()
+  expect(runs.byId('talk')).toEqual({ ann: '', s2: '85', cem: '65', dee: '70', eve: '90' })
 })
