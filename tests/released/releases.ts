@@ -19,6 +19,7 @@ export const releases = [
   '6ee3370',
   '539d2a6',
   '455c8c8',
+  'd317648',
 ]
 
 /** The contents of a lab's files, by name. */
