@@ -3,7 +3,7 @@
  * tests/new-module to a copy of the project and run the same checks that apply to every other module.
  */
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, expect, test } from 'vitest'
@@ -48,6 +48,11 @@ test.concurrent('a new module’s lab passes peerlab module check', async () => 
   expect(output).toContain('18-election')
 })
 
+test.concurrent('a new module’s lab runs in Vitest, where its starter fails', async () => {
+  const output = await run('node_modules/vitest/vitest.mjs', 'run', 'labs/18-election')
+  expect(output.match(/(?<=× ).*(?= \d+ms)/g)).toEqual(['18-election/pass-on: Forward a higher ticket'])
+})
+
 test('the CLI warns about an outdated list, and leaves it for npm run generate to write', () => {
   expect(warning).toMatch(/out of date: .*engine\/scenarios\/registry\.ts.*\n.*run generate/)
   expect(generated).toContain('Wrote engine/scenarios/registry.ts')
@@ -55,4 +60,12 @@ test('the CLI warns about an outdated list, and leaves it for npm run generate t
 
 test('npm run generate adds a new module’s scenario to the reference', () => {
   expect(readFileSync(join(copy, 'docs', 'scenario-reference.md'), 'utf8')).toContain('\n## election\n')
+})
+
+test('a lab with its hints in the manifest, and no tasks.md or test file, still passes peerlab module check', async () => {
+  const lab = join(copy, 'labs', '18-election')
+  for (const file of ['tasks.md', 'ticket.test.ts', 'vitest.config.mts']) rmSync(join(lab, file))
+  copyDirectory(join(import.meta.dirname, 'lab-without-tasks'), lab)
+  expect(await run('cli/bin/peerlab.js', 'module', 'check', '18-election', '--plain')).not.toContain('FAILED')
+  expect(await run('cli/bin/peerlab.js', 'lab', 'hint', '18-election')).toContain('Compare message.ticket with')
 })
