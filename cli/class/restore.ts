@@ -11,7 +11,7 @@ import { pairClasses } from './restore/class-pair.ts'
 import { compareResults } from './restore/compare-settings.ts'
 import { describeRestore } from './restore/describe-restore.ts'
 import { explainDamage, readBackup, readCurrentClass } from './restore/read-databases.ts'
-import { writeOutputs } from './write-outputs.ts'
+import { writeOutputs, type OutputResult } from './write-outputs.ts'
 
 /**
  * Implements `peerlab class restore`.
@@ -41,14 +41,23 @@ function replaceClass(context: Context, folder: string, backup: string, saved: C
   editClass(context, folder, ({ state, stored }) => {
     const replaced = backUpClass(folder, 'restore')
     state.store({ ...saved.term, history: withLaterOutputs(saved.term.history, stored.history) }, saved.results)
-    copyOralSheets(backup, folder)
-    const { notes, hasImportFiles } = writeOutputs(state, folder)
-    out.line(`Restored the class from ${backup}, and updated the gradebooks, summary, and reports.`)
-    const classes = pairClasses(folder, stored, saved.term)
-    const regrades = compareResults(classes, results, saved.results)
-    for (const line of [...notes, ...describeRestore(classes, regrades, hasImportFiles)]) out.line(line)
-    out.line('The class as it was before this restore is in a new backup. To go back to it, run:')
-    out.line(`  ${restoreCommand(replaced)}`)
+    let outputs: OutputResult | undefined
+    try {
+      copyOralSheets(backup, folder)
+      outputs = writeOutputs(state, folder)
+    } finally {
+      // The class has been replaced, so this is the only chance to list what that took back.
+      const outcome = outputs
+        ? 'and updated the gradebooks, summary, and reports.'
+        : "but couldn't update its files. Save this output, fix the error below, and restore again before you follow it."
+      out.line(`Restored the class from ${backup}, ${outcome}`)
+      const classes = pairClasses(folder, stored, saved.term)
+      const regrades = compareResults(classes, results, saved.results)
+      const { notes = [], hasImportFiles = false } = outputs ?? {}
+      for (const line of [...notes, ...describeRestore(classes, regrades, hasImportFiles)]) out.line(line)
+      out.line('The class as it was before this restore is in a new backup. To go back to it, run:')
+      out.line(`  ${restoreCommand(replaced)}`)
+    }
   })
 }
 

@@ -1,7 +1,7 @@
 import { formatNumber } from '../../shared/format.ts'
 import { onScale, type ManualGrade } from '../grades/student-grade.ts'
 import { listRecords } from '../history/follow-students.ts'
-import { setGradeCommand } from '../history/manual-edits.ts'
+import { listEdits, setGradeCommand } from '../history/manual-edits.ts'
 import { identityKey } from '../roster/identity.ts'
 import { displayName, listStudents, type Student } from '../roster/student.ts'
 import { scoredAssignments } from '../term/assignment.ts'
@@ -21,13 +21,17 @@ export function compareManualGrades(classes: ClassPair): Change[] {
   const { folder, current: stored } = classes
   const students = new Set(listStudents(stored.settings).map(identityKey))
   const labs = [...stored.settings.labs, ...scoredAssignments(stored).map(({ name }) => name)]
+  const histories = new Map(stored.history.students)
   return pairGrades(classes)
     .filter((each) => !isUnchanged(each))
     .map(({ student, lab, current, saved }) => {
       const text = `${displayName(student)}, ${lab ?? saved!.lab}: ${describeGrade(current)} → ${describeGrade(saved)}`
-      if (lab !== undefined && labs.includes(lab) && students.has(identityKey(student)))
-        return { text, command: setGradeCommand({ folder, stored }, { student: student.id, lab, grade: current }) }
-      return { text: current === undefined ? text : `${text} (set it again if the student or assignment returns)` }
+      if (lab === undefined || !labs.includes(lab) || !students.has(identityKey(student)))
+        return { text: current === undefined ? text : `${text} (set it again if the student or assignment returns)` }
+      // A class that started over lacks the grade too, although the instructor never removed it.
+      if (current === undefined && !listEdits(lab, undefined, histories.get(student.id)).includes(saved!.at))
+        return { text }
+      return { text, command: setGradeCommand({ folder, stored }, { student: student.id, lab, grade: current }) }
     })
 }
 

@@ -11,6 +11,10 @@ import { compareManualGrades } from './compare-manual-grades.ts'
 import { compareSettings, listSavedOptions } from './compare-settings.ts'
 import { compareUploads } from './compare-uploads.ts'
 
+/** The class doesn't record a reset or a cleared option, so those look the same as a run that started over. */
+const startedOverAdvice =
+  "If you're recovering a lost database, skip any options after --out in the first command, because they could undo the recovered times and settings."
+
 /** @param hasImportFiles whether the restore wrote any gradebook for the platform */
 export function describeRestore(classes: ClassPair, regrades: readonly Change[], hasImportFiles: boolean): string[] {
   const { unreadCount, lost, returned, times } = compareUploads(classes)
@@ -87,12 +91,14 @@ function describeNextSteps(classes: ClassPair, changes: readonly Change[], needs
   const commands = changes.flatMap((each) => each.command ?? [])
   const grade = ['npx peerlab class grade', ...listGradingArguments(classes), ...options].join(' ')
   const hasEntries = options.length + commands.length > 0
+  const hasOptions = options.length > 0 || listSavedOptions(classes).some(({ value, restored }) => value !== restored)
   if (!hasEntries && !needsGrading) return []
   return [
     ...(classes.current.settings.anyway ? ['Your last run used --anyway, so add that again if it still applies.'] : []),
     hasEntries
       ? 'To grade again and re-enter what you had before this restore, run the following in order. Leave out anything that you no longer want.'
       : 'To grade again, run:',
+    ...(hasOptions ? [startedOverAdvice] : []),
     ...[grade, ...commands].map((command) => `  ${command}`),
   ]
 }

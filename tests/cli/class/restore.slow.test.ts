@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { mkdirSync, readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { oralSheets } from '../../../cli/class/exam/oral-exams.ts'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
@@ -41,6 +41,17 @@ it('takes back a later manual grade, which its own backup keeps', async () => {
   expect(runs.weekScores).toEqual(['20', '10'])
   await runs.paste('restore', restoration.stdout)
   expect(runs.weekScores).toEqual(['0', '50'])
+})
+
+it('prints its lists and its own backup if it has replaced the class, but fails to write a file', async () => {
+  const runs = await classWithResubmission()
+  const withdrawal = await runs.withdraw('ann')
+  await runs.set('bob', '50')
+  // Peerlab can't read a directory where it expects a page.
+  mkdirSync(runs.path('grades/oral-exams.html'))
+  const { code, stdout } = await runs.paste('restore', withdrawal.stdout)
+  expect(code).toBe(3)
+  await expect(runs.hidePaths(stdout)).toMatchFileSnapshot('restore/snapshots/failed-write.txt')
 })
 
 it("names a later upload that it takes back if the next run can't read it again", async () => {

@@ -1,4 +1,5 @@
 /** What the instructor reads after a restore, and whether its commands bring back the grades from before it. */
+import { rmSync } from 'node:fs'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { backUpClass } from '../../../../cli/class/history/backups.ts'
 import { readStoredClass } from '../../../../cli/class/history/state.ts'
@@ -55,6 +56,17 @@ describe('manual grades', () => {
     await set('bob', 'talk', '12', 'new reason')
     await set('cem', 'project', '1234.567', `Cem's "$5 node" works!`)
     await expectRoundTrip('manual-grades')
+  })
+
+  it('prints no command that removes a recovered one after grading started over, and warns about the times', async () => {
+    await runs.download(uploads)
+    await setTime('bob: spread', '2026-11-09T09:00')
+    for (const id of ['ann', 'bob']) await set(id, 'gossip', '50', 'before the loss')
+    backUp()
+    rmSync(runs.path('grades/class.sqlite'))
+    await runs.gradeFile()
+    await set('bob', 'gossip', '60', 'after the loss')
+    await expectReport(await restore(), 'started-over')
   })
 
   it('shortens neither a long list nor a long reason', async () => {
