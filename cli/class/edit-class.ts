@@ -10,7 +10,7 @@ import { defaultClassFile, toResultsDirectory } from './class-file/find-class-fi
 import type { StoredTerm } from './term/assignment.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { displayName, type Student } from './roster/student.ts'
-import { suggestBackup } from './history/database-errors.ts'
+import { rejectLostDatabase } from './history/lost-database.ts'
 import { ClassState, requireResults, stateFile } from './history/state.ts'
 import { matchNames } from './submissions/match-students.ts'
 
@@ -33,8 +33,8 @@ export function lockGradedClass(context: Context, out: string | undefined, alter
   const { stored, ...locked } = lock(context, findResultsDirectory(out), { alternative })
   if (stored !== undefined) return { ...locked, stored }
   locked.close()
-  const fix = suggestBackup(join(locked.folder, stateFile)) ?? 'Run "npx peerlab class grade <class file>" first.'
-  throw new UsageError(`${locked.folder} hasn't been graded yet.`, fix)
+  rejectLostDatabase(join(locked.folder, stateFile))
+  throw new UsageError(`${locked.folder} hasn't been graded yet.`, 'Run "npx peerlab class grade <class file>" first.')
 }
 
 /**
@@ -125,10 +125,12 @@ function findResultsDirectory(out: string | undefined): string {
   const hasClass = (folder: string): boolean => existsSync(join(folder, stateFile))
   const defaultDirectory = ['marks', '.', 'grades'].find(hasClass)
   if (defaultDirectory !== undefined) return resolve(defaultDirectory)
-  const [only, ...others] = readdirSync('.', { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && hasClass(entry.name))
+  const subdirectories = readdirSync('.', { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
+  const [only, ...others] = subdirectories.filter(hasClass)
   if (only !== undefined && others.length === 0) return resolve(only)
+  if (only === undefined) for (const folder of ['.', ...subdirectories]) rejectLostDatabase(resolve(folder, stateFile))
   throw new UsageError(
     only === undefined
       ? 'No grading results found in the current directory.'

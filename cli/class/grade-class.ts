@@ -40,6 +40,15 @@ export async function gradeClass(
   plan: GradingPlan,
   createGrader: (key: Key | undefined) => SubmissionGrader = (key) => new SandboxedGrader(key),
 ): Promise<void> {
+  try {
+    await runPlan(context, plan, createGrader)
+  } finally {
+    // Even a run that fails or is interrupted leaves a new database, so no later run can give this warning.
+    for (const line of plan.describeLoss?.() ?? []) (plan.dryRun ? context.out : context.err).line(line)
+  }
+}
+
+async function runPlan(context: Context, plan: GradingPlan, createGrader: PendingWork['createGrader']): Promise<void> {
   const { term } = plan
   const { settings } = term
   const names = new Set(settings.submissions.filter((_, i) => isInShard(plan.shard, i)))
@@ -180,6 +189,8 @@ function printPlan({ err }: Context, plan: GradingPlan, inShard: number): void {
     if (assignsSeed === true && roster === null && labs.includes(id))
       err.line(`Accepting any seed in ${id}. Add --roster to require each student's assigned seed.`)
   }
+  // A run that's killed never reaches the full warning.
+  if (plan.describeLoss !== undefined) err.line("Starting over, because the class's database is missing or empty.")
   err.line(`Writing results to ${plan.out} (${formatCount(plan.jobs, 'parallel jobs')}).`)
 }
 

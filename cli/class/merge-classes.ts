@@ -10,7 +10,8 @@ import { lockResults } from './edit-class.ts'
 import { oralSheets, saveOralSheet } from './exam/oral-exams.ts'
 import { printExamPaths } from './exam/prepare-class-exams.ts'
 import { historyNotes } from './history/history-notes.ts'
-import { readStoredClass, type ClassState, type Results } from './history/state.ts'
+import { prepareLossWarning } from './history/lost-database.ts'
+import { readStoredClass, stateFile, type ClassState, type Results } from './history/state.ts'
 import { declareFromShards } from './merge/declare-from-shards.ts'
 import { mergeManualGrades } from './merge/merge-manual-grades.ts'
 import { findNewSheets, storeOf } from './merge/merge-sheets.ts'
@@ -66,6 +67,7 @@ export function mergeClasses(context: Context, request: MergeRequest): void {
   const own = earlier === undefined ? [] : [{ folder: out, stored: base.term }]
   const merged = mergeManualGrades(base.term, [...own, ...shards])
   const sheets = findNewSheets(target, folders)
+  const describeLoss = earlier === undefined ? prepareLossWarning(join(target, stateFile)) : undefined
   const { state, close } = lockResults(context, target, earlier, 'during the merge')
   try {
     for (const found of sheets) storeOf({ ...found, out: target }).add(found.sheet)
@@ -87,6 +89,7 @@ export function mergeClasses(context: Context, request: MergeRequest): void {
     printQuestions(context.err, grades, base.term, target)
   } finally {
     close()
+    for (const line of describeLoss?.() ?? []) context.err.line(line)
   }
 }
 

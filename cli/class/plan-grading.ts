@@ -18,7 +18,7 @@ import type { CompareOptions } from './compare-candidates.ts'
 import { declareFromFlags } from './flags/declare-from-flags.ts'
 import { parseTimeEdits, TimeEditor, type RetimedLab } from './history/edit-times.ts'
 import { historyNotes } from './history/history-notes.ts'
-import { suggestBackup } from './history/database-errors.ts'
+import { prepareLossWarning } from './history/lost-database.ts'
 import { readStoredClass, stateFile } from './history/state.ts'
 import { parseDateOption } from './parse-options.ts'
 import type { GradingRequest } from './grade-options.ts'
@@ -44,6 +44,8 @@ export interface GradingPlan extends RunOptions, DownloadCheck, Pick<GradingDecl
   readonly provisional: readonly GradedAssignment[]
   readonly retimed: readonly RetimedLab[]
   readonly key: Key | undefined
+  /** Set if the class has lost its database. Returns the warning to print at the end of the run. */
+  readonly describeLoss: (() => string[]) | undefined
 }
 
 /** The validated options that say how to run, rather than what to grade. */
@@ -117,21 +119,10 @@ export async function planGrading(
     key,
     answers,
     remarks,
-    summary: earlier === undefined && out !== '' ? [...describeLostDatabase(out), ...summary] : summary,
+    summary,
+    describeLoss: earlier === undefined && out !== '' ? prepareLossWarning(resolve(out, stateFile)) : undefined,
     warning: check.warning,
   }
-}
-
-/** Deleting the database is a way to start over, so this is only a warning. */
-function describeLostDatabase(out: string): string[] {
-  const path = resolve(out, stateFile)
-  const advice = suggestBackup(path)
-  if (advice === undefined) return []
-  return [
-    `Warning: ${path} is missing or empty, so grading starts over, without your manual grades and earlier uploads.`,
-    advice,
-    'Then grade again. Skip any commands that "re-enter what you had before this restore", because they would undo the recovery.',
-  ]
 }
 
 /** Gives the work that counts the key of its result. Work whose file hasn't been chosen must not find one. */

@@ -43,7 +43,7 @@ export function quoteArgument(text: string): string {
 }
 
 /** Git Bash, which sets MSYSTEM, follows POSIX rules. */
-function hasWindowsShell(): boolean {
+export function hasWindowsShell(): boolean {
   return process.platform === 'win32' && !process.env['MSYSTEM']
 }
 

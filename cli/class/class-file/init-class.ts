@@ -4,7 +4,8 @@ import { classHistoryFile } from '../../labs/workspace/update-workspace.ts'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
-import { readStoredClass } from '../history/state.ts'
+import { rejectLostDatabase } from '../history/lost-database.ts'
+import { readStoredClass, stateFile } from '../history/state.ts'
 import { blankDraft, draftFromResults, type Draft } from './draft-class-file.ts'
 import { defaultClassFile, isClassFilePath } from './find-class-file.ts'
 
@@ -39,6 +40,7 @@ export function initClass({ out }: Context, { path, from }: InitRequest): void {
 function describeResults(results: string, directory: string): Draft {
   const stored = readStoredClass(results)
   if (stored === undefined) {
+    rejectLostDatabase(join(results, stateFile))
     throw new UsageError(
       `No grading results found in ${results}.`,
       'Pass the --out directory that you used with "npx peerlab class grade".',

@@ -12,9 +12,9 @@ const codes = { error: 1, ioError: 10, corrupt: 11, full: 13, notADatabase: 26 }
 
 export class DamagedDatabase extends UsageError {
   constructor(message: string, path: string, cause?: unknown) {
-    const startOver =
-      'To start over without any grades that it holds, move the file and any journal beside it, or choose another directory with --out.'
-    super(message, suggestBackup(path) ?? startOver, cause)
+    const move =
+      'To start over or to replace the file, move it and any journal beside it, or choose another directory with --out.'
+    super(message, `${move}\n${describeRecovery(path)}`, cause)
   }
 }
 
@@ -34,13 +34,33 @@ export function explainDatabaseError(error: unknown, action: 'open' | 'read' | '
   return new ExecutionError(problem, fix, error)
 }
 
-/** Returns undefined if the database has no intact backup. */
-export function suggestBackup(path: string): string | undefined {
+/** Says what's lost with a database, and how to get it back. */
+export function describeRecovery(path: string): string {
+  return [
+    'Without the database, grading starts over: it loses your manual grades, corrected times, lab revisions, and any uploads that your files no longer have.',
+    `If you have your own copy of ${basename(path)}, put it back, and grade again.`,
+    ...suggestBackup(path),
+  ].join('\n')
+}
+
+/** Returns the paths of a database's copies in `backups/`, newest first. */
+export function listBackups(path: string): string[] {
   const parent = join(dirname(path), 'backups')
   const copies = (isFile(parent) ? [] : namesIn(parent)).map((name) => join(parent, name, basename(path)))
-  const newestFirst = copies.filter(isFile).sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)
-  const newest = newestFirst.find(isIntact)
-  return newest && `To recover the class from its newest intact backup, run:\n  ${restoreCommand(dirname(newest))}`
+  return copies.filter(isFile).sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)
+}
+
+function suggestBackup(path: string): string[] {
+  const lines: string[] = []
+  for (const copy of listBackups(path)) {
+    if (!isIntact(copy)) continue
+    const backup = dirname(copy)
+    if (lines.length > 0) lines.push(`The backup before it is ${backup}`)
+    else lines.push('To recover the class from its newest intact backup, run:', `  ${restoreCommand(backup)}`)
+    if (!basename(backup).startsWith('before-restore-')) break
+    lines.push('That backup has the class as it was before a restore, so it may be a state that you rejected.')
+  }
+  return lines
 }
 
 export function restoreCommand(backup: string): string {

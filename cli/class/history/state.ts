@@ -8,7 +8,8 @@ import { UsageError } from '../../shared/failure.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { StoredTerm } from '../term/assignment.ts'
 import { backUpDatabase } from './back-up-database.ts'
-import { DamagedDatabase, explainDatabaseError, suggestBackup } from './database-errors.ts'
+import { DamagedDatabase, explainDatabaseError } from './database-errors.ts'
+import { rejectLostDatabase } from './lost-database.ts'
 import { decodePaths, pathEncoder, recordLocation } from './stored-paths.ts'
 
 /** Grading results by the digest of their inputs. */
@@ -32,7 +33,7 @@ const schema = `
   PRAGMA application_id = ${applicationId};
   PRAGMA user_version = ${schemaVersion};`
 
-/** Returns undefined if no class has been graded into this directory. */
+/** Returns undefined if the directory's database is missing or empty. */
 export function readStoredClass(directory: string): StoredTerm | undefined {
   const path = join(directory, stateFile)
   if (!existsSync(path)) return undefined
@@ -72,10 +73,16 @@ export function readSnapshot(path: string, options: OpenOptions): ClassSnapshot 
 }
 
 export function requireResults(path: string): void {
-  if (existsSync(path)) return
+  try {
+    if (statSync(path, { throwIfNoEntry: false }) !== undefined) return
+  } catch (error) {
+    const fix = 'Check that the results directory is one that you have permission to enter.'
+    throw new UsageError(`Couldn't look for the class's database: ${(error as Error).message}.`, fix, error)
+  }
+  rejectLostDatabase(path)
   throw new UsageError(
     `No grading results found: ${path} doesn't exist.`,
-    suggestBackup(path) ?? 'Pass the --out directory that you used with "npx peerlab class grade".',
+    'Pass the --out directory that you used with "npx peerlab class grade".',
   )
 }
 
@@ -121,7 +128,8 @@ export class ClassState {
   }
 
   #prepare(path: string): void {
-    this.#database.exec('PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; PRAGMA busy_timeout = 5000;')
+    // The timeout comes first, because setting `synchronous` already needs a lock.
+    this.#database.exec('PRAGMA busy_timeout = 5000; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;')
     const { user_version: version } = this.#database.prepare('PRAGMA user_version').get()!
     const { application_id: owner } = this.#database.prepare('PRAGMA application_id').get()!
     const isEmpty = this.#database.prepare('SELECT name FROM sqlite_schema').get() === undefined

@@ -29,7 +29,7 @@ export function decodePaths(text: string, directory: string): string {
 }
 
 /** Lists where a results directory has been, latest first, so that we can find the files that didn't move with it. */
-const locationsFile = 'class.sqlite.locations'
+export const locationsFile = 'class.sqlite.locations'
 
 export function recordLocation(directory: string): void {
   const known = readLocations(directory)

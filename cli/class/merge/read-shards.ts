@@ -8,6 +8,7 @@ import { formatNames } from '../../shared/format-names.ts'
 import { formatArgument, formatCount } from '../../shared/format.ts'
 import { awaitingSheets, oralCandidates } from '../exam/oral-exams.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
+import { rejectLostDatabase } from '../history/lost-database.ts'
 import { ClassState, stateFile, type Results } from '../history/state.ts'
 import { contentHash, uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
 import type { StoredTerm } from '../term/assignment.ts'
@@ -36,10 +37,14 @@ export interface CombinedShards extends ShardSettings {
 }
 
 export function readShard(folder: string): Shard {
-  const state = ClassState.open(join(resolve(folder), stateFile))
+  const path = join(resolve(folder), stateFile)
+  const state = ClassState.open(path)
   try {
     const stored = state.read()
-    if (stored === undefined) throw new UsageError(`${folder} hasn't been graded yet.`, 'Grade this shard first.')
+    if (stored === undefined) {
+      rejectLostDatabase(path)
+      throw new UsageError(`${folder} hasn't been graded yet.`, 'Grade this shard first.')
+    }
     const results = new Map<string, LabReport>()
     for (const { digest } of stored.labSubmissions) {
       const report = state.result(digest)

@@ -27,6 +27,11 @@ ${content}
   return beforeStyle.text + style + afterStyle.text
 }
 
+/** Recognizes a page from {@link htmlPage} by its content security policy. */
+export function isOurPage(text: string): boolean {
+  return text.includes(`content="default-src 'none'; style-src 'unsafe-inline'"`)
+}
+
 /** A table that scrolls sideways on a narrow screen, also with the keyboard. */
 export function tablePanel(headers: readonly (string | Markup)[], rows: readonly Markup[], className = ''): Markup {
   const cells = headers.map((header) => (typeof header === 'string' ? html`<th>${header}</th>` : header))

@@ -83,14 +83,19 @@ export class OwnedFiles {
   }
 
   #moveAside(path: string): void {
-    for (let number = 1; this.#backupDirectory === undefined; number++) {
-      const candidate = join(this.#directory, 'backups', String(number))
-      if (!existsSync(candidate)) this.#backupDirectory = candidate
-    }
+    this.#backupDirectory ??= nextBackupDirectory(this.#directory)
     const backup = join(this.#backupDirectory, path)
     mkdirSync(dirname(backup), { recursive: true })
     replacePath(join(this.#directory, path), backup)
     this.#movedAside.push(path)
+  }
+}
+
+/** Returns where the next run will move the files that it can't replace. */
+export function nextBackupDirectory(directory: string): string {
+  for (let number = 1; ; number++) {
+    const candidate = join(directory, 'backups', String(number))
+    if (!existsSync(candidate)) return candidate
   }
 }
 

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../../shared/failure.ts'
-import { formatArgument } from '../../shared/format.ts'
+import { formatArgument, hasWindowsShell } from '../../shared/format.ts'
 import { findFreeName } from '../exam/frozen-sheets.ts'
 import { DamagedDatabase, restoreCommand } from '../history/database-errors.ts'
 import { readSnapshot, stateFile, type ClassSnapshot } from '../history/state.ts'
@@ -34,21 +34,27 @@ export function readCurrentClass(folder: string): ClassSnapshot {
  */
 export function explainDamage(error: unknown, backup: string, folder: string): unknown {
   if (!(error instanceof DamagedDatabase)) return error
-  return new UsageError(error.message, describeRecovery(backup, join(folder, stateFile)), error.cause)
+  return new UsageError(error.message, describeReplacement(backup, join(folder, stateFile)), error.cause)
 }
 
-function describeRecovery(backup: string, path: string): string {
+function describeReplacement(backup: string, path: string): string {
   const findSuffixes = (name: string): string[] => suffixes.filter((suffix) => existsSync(name + suffix))
   const kept = findFreeName(`${path}.damaged`, (name) => findSuffixes(name).length === 0)
-  const moves = findSuffixes(path).map((each) => `  mv ${formatArgument(path + each)} ${formatArgument(kept + each)}`)
+  const moves = findSuffixes(path).map((each) => fileCommand('mv', path + each, kept + each))
   return [
     moves.length > 0
       ? "Keep what's left of it under another name, copy the backup's database into its place, and restore again:"
       : "Copy the backup's database into its place, and restore again:",
     ...moves,
-    `  cp ${formatArgument(join(backup, stateFile))} ${formatArgument(path)}`,
+    fileCommand('cp', join(backup, stateFile), path),
     `  ${restoreCommand(backup)}`,
     "Then grade again. Peerlab can't list what you changed after this backup, so check your manual grades and corrected times.",
     "Any grade that you've imported since will look like your own edit on the platform.",
   ].join('\n')
+}
+
+/** PowerShell would take the brackets in a path for a wildcard. */
+function fileCommand(name: 'mv' | 'cp', from: string, to: string): string {
+  const option = hasWindowsShell() && /[[\]]/.test(from) ? ' -LiteralPath' : ''
+  return `  ${name}${option} ${formatArgument(from)} ${formatArgument(to)}`
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { emptyHistory } from '../../../../cli/class/history/history.ts'
+import { describeRecovery } from '../../../../cli/class/history/database-errors.ts'
 import { ClassState, readStoredClass, stateFile } from '../../../../cli/class/history/state.ts'
 import { gossip, reportOf } from '../../support/class.ts'
 import { errorTextOf, labSubmissionOf, settingsOf } from '../../support/class-data.ts'
@@ -14,7 +15,8 @@ beforeEach(() => void (out = createTempDir()))
 describe('ClassState', () => {
   const foreign =
     "wasn't created by Peerlab.\n" +
-    'To start over without any grades that it holds, move the file and any journal beside it, or choose another directory with --out.'
+    'To start over or to replace the file, move it and any journal beside it, or choose another directory with --out.\n' +
+    describeRecovery('/no-backups/class.sqlite')
   const newer = 'is from a newer version of Peerlab.\nUpdate Peerlab, and run this command again.'
   it.each([
     ["has another application's tables", 'CREATE TABLE own (a)'],

@@ -183,9 +183,18 @@ it.each([
   damage()
   await readError()
   const { stderr } = await call(['class', 'set', 'bob', 'gossip', '5', '--why', 'a test', '--out', runs.out])
-  expect(runs.hidePaths(stderr).split('\n').slice(1)).toEqual([
+  expect(runs.hidePaths(stderr).split('\n').slice(-3)).toEqual([
     'To recover the class from its newest intact backup, run:',
     '  npx peerlab class restore grades/backups/before-withdraw-1',
     '',
   ])
+})
+
+it('names the backups before one that may be a rejected state, down to the first that is not', async () => {
+  const reasons = ['withdraw', 'restore', 'restore']
+  utimesSync(runs.path('grades/backups/before-withdraw-1/class.sqlite'), 1, 1)
+  for (const [i, reason] of reasons.entries()) utimesSync(`${backUpClass(runs.out, reason)}/class.sqlite`, 1, i + 2)
+  truncateSync(path, 9000)
+  const { stderr } = await call(['class', 'grade', runs.path('class.yaml')])
+  await expect(runs.hidePaths(stderr)).toMatchFileSnapshot('snapshots/rejected-backups.txt')
 })
