@@ -5,7 +5,7 @@ import { FigureChoice, LiveFigure } from '@peerlab/ui/components'
 import { useLive } from '@peerlab/ui/figures'
 import { computed, ref, watch } from 'vue'
 import BookRow from './BookRow.vue'
-import { BootnodeOutage } from './bootnode-outage.ts'
+import { BootnodeOutage, latecomers } from './bootnode-outage.ts'
 import { bootnode, describeMessage, nameOf } from './peer-exchange.ts'
 import { rowNodes } from './row.ts'
 
@@ -18,6 +18,7 @@ const { model, act, reset } = useLive(() => {
 watch(savesList, reset)
 
 const isUp = (node: number): boolean => model.value.simulation.isUp(node)
+const hasRestarted = computed(() => model.value.simulation.incarnation(bootnode) > 0)
 const networks = computed(() => model.value.networks.filter((group) => group.length > 1))
 
 function toneOf(node: number): Tone {
@@ -61,10 +62,14 @@ const status = computed(() => {
   if (alone) return `Looking for a first peer: ${alone}.`
   if (model.value.bookOf(bootnode).length === 0)
     return 'The bootnode is back, and it remembers no one. Start two newcomers.'
+  if (tapped.value !== undefined && !isUp(tapped.value))
+    return `${nameOf(tapped.value)} has stopped, and the others carry on without it.`
+  if (savesList.value && hasRestarted.value)
+    return latecomers.some(isUp)
+      ? 'The network held. The bootnode kept its list through the restart, so nothing split.'
+      : 'The bootnode is back, and it remembers everyone. Start two newcomers.'
   if (tapped.value !== undefined && tapped.value !== bootnode)
-    return isUp(tapped.value)
-      ? `${nameOf(tapped.value)} is in, and there’s one network. What if the bootnode had forgotten everyone?`
-      : `${nameOf(tapped.value)} has stopped, and the others carry on without it.`
+    return `${nameOf(tapped.value)} is in, and there’s one network. What if the bootnode had forgotten everyone?`
   if (savesList.value) return 'The bootnode now keeps its list through a restart. Try the same trick again.'
   return 'Tap any node to start or stop it. What will the bootnode remember after a restart?'
 })
@@ -84,7 +89,7 @@ function startOver(): void {
   <LiveFigure
     goal="Split the network by restarting the bootnode"
     :status
-    :is-done="networks.length > 1 && model.simulation.incarnation(bootnode) > 0"
+    :is-done="networks.length > 1 && hasRestarted"
     @reset="startOver"
   >
     <template #default="{ width }">

@@ -53,7 +53,7 @@ const status = computed(() => {
   if (!dial) return 'There may be a node there, but you can’t dial it until you learn its address.'
   const peer = dial.peer === bootnode ? 'The bootnode' : name(dial.peer)
   if (dial.addresses)
-    return `${peer} names ${dial.addresses.map(name).join(' and ') || 'no one'}. Tap a node to ask for more.`
+    return `${peer} names ${dial.addresses.map(name).join(' and ') || 'no one'}. Tap a node to dial it and ask for more.`
   return model.value.isPending(dial) ? 'Dialing…' : `${peer} never answers. Its address looked as good as any other.`
 })
 

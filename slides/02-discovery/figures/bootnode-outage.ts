@@ -4,7 +4,7 @@ import { Bootnode, type BootnodeOptions, type DiscoveryMessage } from '@peerlab/
 import { bootnode, hopMs, PeerExchange } from './peer-exchange.ts'
 import { rowNodes } from './row.ts'
 
-const latecomers = [5, 6, 7]
+export const latecomers = [5, 6, 7]
 
 export class BootnodeOutage extends PeerExchange {
   readonly #disk: { listed: Address[] }
