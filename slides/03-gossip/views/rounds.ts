@@ -83,7 +83,9 @@ export function drawRounds(
   const pitch = 496 / Math.max(rows, runs.length)
   const height = pitch - (splitsHalves ? 76 : 22)
   const roundCount = Math.max(14, ...runs.map((run) => roundOf(run, run.time)))
-  const step = (splitsHalves ? 885 : 675) / roundCount
+  // The longest row's total goes to the right of its bars, and needs room for any two digits, as in "88 rounds".
+  const totalWidth = splitsHalves ? 0 : 240
+  const step = (1155 - left - totalWidth) / roundCount
   sketch.label(left - 10, 514, 'round', { tone: 'idle', anchor: 'end' })
   for (let round = 1; round <= roundCount; round += Math.ceil(36 / step))
     sketch.label(left + (round - 0.5) * step, 514, String(round), { tone: 'idle' })
