@@ -20,4 +20,6 @@ describeChapter('07-nat', [
   () => `misses ${(100 * (1 - birthdayPunchOdds(256, 1))).toFixed(1)}% of the time`,
   () => `is ${percent(birthdayPunchOdds(256, 177))} at 177 probes`,
   () => `reaches ${percent(birthdayPunchOdds(256, 1024))} at 1,024`,
+  () =>
+    `half of them had connected after ${measureOf({ scenario: 'punching-odds', seed: 7, parameters: { pairs: 20 } }, 'half')}`,
 ])
