@@ -65,7 +65,7 @@ agenda:
         subtitle: 'The answers: of 500 nodes, fanout 1 misses **over 90%**, and fanout 2 misses **about 20%**.'
         minutes: 3
         notes: |
-          - **SAY** Time's up. First, your prediction. With a fanout of 1, the rumor follows a single path, and misses over 90%. With 2, it still misses about 20%. The lecture's run missed only 6 of 60, because each peer there picked from just eight neighbors, which spreads the copies more evenly. Now let's go back to the 60 peers from the lecture, with a fanout of 3.
+          - **SAY** Time's up. First, your prediction. With a fanout of 1, the rumor follows a single path, and misses over 90%. With 2, it still misses about 20%. The lecture's run missed only 6 of 60, because each peer there picked from just eight neighbors, and never sent the rumor straight back. Now let's go back to the 60 peers from the lecture, with a fanout of 3.
           - **NEXT** The volunteer's code that passes the most tasks. With no code to run, Next skips this beat.
           - **SAY** Every peer here runs code that was written in this room. Push picks its targets at random, so even correct code can miss a peer or two.
           - **NEXT** The finished protocol.
