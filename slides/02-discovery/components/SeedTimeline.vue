@@ -4,7 +4,12 @@ import { SlideFigure } from '@peerlab/ui/components'
 
 const sources = [
   { name: 'Saved peers', seconds: 0, origin: 'from the previous run', condition: 'always' },
-  { name: 'DNS seeds', seconds: 11, origin: 'from third parties', condition: 'if fewer than two peers have connected' },
+  {
+    name: 'DNS seeds',
+    seconds: 11,
+    origin: 'from third parties',
+    condition: 'if it has fewer than two outbound peers',
+  },
   { name: 'Fixed seeds', seconds: 60, origin: 'built into the client', condition: 'if it has no addresses' },
 ].map((source, row) => ({ ...source, x: 280 + 9.5 * source.seconds, y: 10 + 135 * row }))
 </script>

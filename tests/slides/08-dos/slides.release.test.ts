@@ -166,6 +166,7 @@ const sentences: Parameters<typeof describeNumbers>[1] = [
       `The attacker sends ${kilobytes('attackerBytes', 1)} kB per second, ` +
       `and the reflectors send ${kilobytes('victimBytes')} kB per second, or ${factor({})} times as much.`,
   ],
+  ['amplification-demo', () => `turns ${kilobytes('attackerBytes')} kB/s into ${kilobytes('victimBytes')} kB/s`],
   [
     'amplification-demo',
     () =>

@@ -39,6 +39,10 @@ describeNumbers('14-storage', [
     () =>
       [0.3, 0.5].map((away) => `${share(coding({ away }), 'pieces')}, ${share(coding({ away }), 'copies')}`).join(', '),
   ],
+  [
+    'replicas-vs-pieces',
+    () => ['pieces', 'expectedPieces', 'copies'].map((name) => share(coding({ away: 0.5 }), name)).join(', '),
+  ],
   ...[0.2, 0.415, 0.5].map(
     (away) =>
       [
