@@ -6,8 +6,11 @@ import { gather, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { afterAll, describe, expect, inject, test } from 'vitest'
 import { labPredictions } from '../../cli/grading/lab/lab-data.ts'
 import { findManifest, readManifests } from '../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../cli/grading/lab/starter.ts'
+import { answerVersions } from '../../cli/labs/course/answer-versions.ts'
 import { solutionText } from '../../cli/labs/starter/solution-text.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
+import { selectText, type Environment } from '../../course/labs/text/environment.ts'
 import { parseReadme } from '../../course/labs/text/readme.ts'
 import { costsAtMost } from '../../labs/04-partitions/contract/cost.ts'
 import { storeEvidence } from '../../labs/04-partitions/contract/evidence.ts'
@@ -15,6 +18,7 @@ import { bothSidesWrite } from '../../labs/04-partitions/contract/index.ts'
 import { copyDirectory } from '../../shared/copy-directory.ts'
 import { AntiEntropy } from '../../solutions/04-partitions/store.ts'
 import { design } from '../../solutions/15-design/designs.ts'
+import { parseCommand, toRunLink, type RunSettings } from '../../ui/labs/code/commands.ts'
 import { CommandProcess } from '../cli/support/peerlab.ts'
 import { createTempDir } from '../support/temp-dir.ts'
 
@@ -38,12 +42,67 @@ async function run(lab: string, command: string, edit = (code: string) => code):
   return Object.fromEntries(findScenario(scenario).measures.map(({ name, label }) => [label, measures[name]]))
 }
 
-/** Repeats one of the README's commands with settings that its text must mention. */
-function vary(lab: string, index: number, ...settings: string[]): Promise<Record<string, number>> {
-  for (const setting of settings) expect(proseOf(lab)).toContain(`\`${setting}\``)
-  const parts = [...commandsOf(lab)[index]!.split(' --set '), ...settings]
-  const lastByName = new Map(parts.map((part) => [part.split('=')[0], part]))
-  return run(lab, [...lastByName.values()].join(' --set '))
+/** The results sections as a student sees them, without the `--set` before each setting. */
+function resultsOf(lab: string, environment: Environment): string {
+  const sections = parseReadme(selectText(readmeOf(lab), environment)).filter(({ role }) => role === 'results')
+  const text = sections.map(({ body }) => body).join(' ')
+  return text.replaceAll(/\s+/g, ' ').replaceAll('--set ', '')
+}
+
+function expectMention(lab: string, text: string): void {
+  for (const environment of ['terminal', 'browser'] as const)
+    expect(resultsOf(lab, environment).includes(text), `${lab} should say "${text}" in the ${environment}`).toBe(true)
+}
+
+/** The edits that the READMEs ask for, by the words that ask for them. */
+const edits: Readonly<Record<string, readonly [before: string, after: string]>> = {
+  'Math.min(...wanted)': ['random.pick(rarest)', 'Math.min(...wanted)'],
+  'add each of the other four': ["['testBeforeEvict']", "['testBeforeEvict', 'banUnsolicited']"],
+  'leave the last slot empty': ['[...best, this.#host.random.pick(others)]', 'best'],
+  'take the lowest piece': ['holders(a) - holders(b)', 'a - b'],
+}
+
+function codeAfter(lab: string, task: string): string {
+  const manifest = findManifest(lab)
+  const file = manifest.files[0]!
+  if (task === 'nothing') return starterText(manifest, file)
+  return answerVersions(manifest)[manifest.tasks.findIndex(({ id }) => id === task)]!.get(file)!.text
+}
+
+const metricsByRun = new Map<string, Record<string, number>>()
+
+/**
+ * Repeats one of the README's runs, with changes that its text must mention.
+ *
+ * @param changes Separated by commas. Each is some settings, `no <setting>`, a new crash time, a key of {@link edits},
+ *   or `after <task>` for the answers up to that task instead of the solution.
+ * @param seed Default: the README's.
+ */
+async function vary(lab: string, index: number, changes: string, seed?: number): Promise<Record<string, number>> {
+  const { scenario, settings: original } = parseCommand(`npx peerlab ${commandsOf(lab)[index]}`) as RunSettings
+  let settings = seed === undefined ? original : [...original, `seed=${seed}`]
+  let code = solutionText(lab, findManifest(lab).files[0]!)
+  for (const change of changes.split(', ').filter(Boolean)) {
+    const [verb, name = ''] = change.split(' ')
+    const edit = edits[change]
+    if (verb === 'after') code = codeAfter(lab, name)
+    else if (edit !== undefined) {
+      expectMention(lab, change)
+      expect(code).toContain(edit[0])
+      code = code.replace(...edit)
+    } else {
+      const named = verb === 'no' ? name : change
+      const isInCommand = commandsOf(lab).some((command) => command.split(' ').includes(named))
+      if (!isInCommand) expectMention(lab, `\`${named}\``)
+      if (verb === 'no') settings = settings.filter((setting) => setting !== name)
+      else if (change.startsWith('crash@')) settings = settings.map((setting) => setting.replace(/crash@\d+/, change))
+      else settings = [...settings, ...change.split(' ')]
+    }
+  }
+  const lastByName = new Map(settings.map((setting) => [setting.split('=')[0], setting]))
+  const command = `run ${toRunLink({ scenario, settings: [...lastByName.values()] })}`
+  if (!metricsByRun.has(command + code)) metricsByRun.set(command + code, await run(lab, command, () => code))
+  return metricsByRun.get(command + code)!
 }
 
 /** In the results sections, a metric is a lowercase phrase in backticks or quotes, or a word next to "metric". */
@@ -69,23 +128,86 @@ test.each(labs.filter((lab) => commandsOf(lab).length > 0))(
   },
 )
 
-describe('the results that the text promises', () => {
-  test.each([
-    ['outbound connections to attackers', []],
-    ['dead addresses in tables', ['lie=made-up']],
-  ])('02-discovery: a tighter limit per source moves %s as the text says', async (metric, settings) => {
-    const loose = await vary('02-discovery', 1, 'maxPerSource=64', ...settings)
-    const tight = await vary('02-discovery', 1, 'maxPerSource=2', ...settings)
-    const effect = ['lower', 'keep', 'raise'][Math.sign(tight[metric]! - loose[metric]!) + 1]
-    expect(proseOf('02-discovery')).toContain(`limit ${effect} \`${metric}\``)
-  })
+/** Chosen before any comparison ran on them. If one fails, change the experiment, and not these seeds. */
+const otherSeeds = [101, 102, 103, 104, 105]
 
-  test('03-gossip: twice the nodes take longer to reach, but not twice as long', async () => {
-    const small = await vary('03-gossip', 0, 'fanout=4', 'size=250')
-    const large = await vary('03-gossip', 0, 'fanout=4', 'size=500')
-    const ratio = large['time to 95%']! / small['time to 95%']!
-    expect(ratio).toBeGreaterThan(1)
-    expect(ratio).toBeLessThan(1.5)
+type Comparison = [lab: string, run: number, metric: string, direction: 'rises' | 'falls', from: string, to: string]
+
+/** `run` is the index of a command in the README, and `from` and `to` are changes to it, as in {@link vary}. */
+const comparisons: Comparison[] = [
+  ['01-download', 0, 'pieces from the server', 'falls', '', 'serverLeaves=true'],
+  ['01-download', 0, 'pieces from the server', 'rises', '', 'freeRiders=0.5'],
+  ['01-download', 0, 'pieces from the server', 'rises', '', 'Math.min(...wanted)'],
+  ['01-download', 0, 'distribution time', 'rises', '', 'Math.min(...wanted)'],
+  ['02-discovery', 0, 'isolated nodes', 'falls', 'crash@5000', 'crash@15000'],
+  ['02-discovery', 1, 'messages', 'rises', 'liars=0', 'liars=0, size=79 gone=0.5'],
+  ['02-discovery', 1, 'outbound connections to attackers', 'rises', 'maxPerSource=64', 'maxPerSource=2'],
+  [
+    '02-discovery',
+    1,
+    'dead addresses in tables',
+    'falls',
+    'lie=made-up, maxPerSource=64',
+    'lie=made-up, maxPerSource=2',
+  ],
+  ['03-gossip', 0, 'never reached', 'rises', '', 'fanout=1'],
+  ['03-gossip', 0, 'never reached', 'falls', '', 'fanout=3'],
+  ['03-gossip', 0, 'never reached', 'falls', '', 'no topology=complete'],
+  ['03-gossip', 0, 'never reached', 'falls', '', 'no repairRounds=0'],
+  ['03-gossip', 0, 'time to 95%', 'rises', 'fanout=4, size=250', 'fanout=4, size=1000'],
+  ['04-partitions', 0, 'reversed payments', 'falls', '', 'records=set'],
+  ['04-partitions', 0, 'double-spent coins', 'rises', '', 'records=set'],
+  ['04-partitions', 0, 'messages', 'rises', 'after restart, size=6 earlier=300', 'after split, size=6 earlier=300'],
+  ['05-eclipse', 0, 'restarts the attacker would win', 'falls', 'after nothing', 'after choose'],
+  ['05-eclipse', 0, 'restarts the attacker would win', 'falls', 'after dead', 'after choose'],
+  ['05-eclipse', 0, 'tried addresses captured', 'falls', 'after choose', 'after choose, perGroup=72'],
+  ['05-eclipse', 1, 'tried addresses captured', 'falls', 'after choose', 'after test'],
+  ['05-eclipse', 1, 'restarts the attacker would win', 'falls', 'after choose', 'after test'],
+  ['05-eclipse', 1, 'restarts the attacker would win', 'rises', 'after test', 'after test, add each of the other four'],
+  ['06a-multiaddr', 0, 'successful dials', 'rises', 'after dial', ''],
+  ['06a-multiaddr', 0, 'successful dials', 'falls', '', 'without=tls'],
+  ['06a-multiaddr', 0, 'successful dials', 'falls', '', 'impostor=true'],
+  ['06a-multiaddr', 0, 'dials with an unverified peer ID', 'rises', '', 'without=p2p'],
+  ['06b-kademlia', 0, 'hops to the closest node', 'rises', '', 'size=2000'],
+  ['06b-kademlia', 0, 'hops to the closest node', 'rises', '', 'k=1'],
+  ['06b-kademlia', 0, 'lookup latency', 'rises', 'size=200', 'size=200, dead=0.3'],
+  ['06b-kademlia', 0, 'lookup latency', 'rises', 'size=200, dead=0.3', 'size=200, dead=0.3, alpha=1'],
+  ['06b-kademlia', 0, 'lookup latency', 'falls', 'size=200, dead=0.3', 'size=200, dead=0.3, alpha=8'],
+  ['06b-kademlia', 0, 'nodes queried per lookup', 'rises', 'size=200, dead=0.3', 'size=200, dead=0.3, alpha=8'],
+  ['06b-kademlia', 0, 'nodes queried per lookup', 'rises', 'size=200, dead=0.3', 'size=200, dead=0.3, liars=0.3'],
+  ['07-nat', 0, 'peers with a direct connection', 'falls', '', 'alice=EI-APD'],
+  ['07-nat', 0, 'peers with a direct connection', 'falls', 'alice=EI-EI', 'alice=APD-APD'],
+  ['07-nat', 1, 'peers with a direct connection', 'falls', '', 'bobWaits=true'],
+  ['08-dos', 0, 'honest requests served', 'falls', '', 'source=honest'],
+  ['08-dos', 1, 'honest requests served', 'rises', '', 'no graylist=0'],
+  ['08-dos', 3, 'honest requests served', 'rises', '', 'no newcomers=0'],
+  ['08-dos', 4, 'honest requests served', 'falls', '', 'pace=0'],
+  ['10-swarm', 0, 'mean download, contributors', 'falls', 'after partners', ''],
+  ['10-swarm', 1, 'mean download, free riders', 'rises', '', 'leave the last slot empty'],
+  ['10-swarm', 1, 'mean download, contributors', 'rises', '', 'leave the last slot empty'],
+  ['10-swarm', 2, 'mean download, contributors', 'rises', '', 'take the lowest piece'],
+]
+
+test.each(comparisons)('%s: in run %i, "%s" %s from [%s] to [%s]', async (lab, index, metric, direction, from, to) => {
+  expectMention(lab, `\`${metric.split(',')[0]}`)
+  const failures: string[] = []
+  for (const seed of [undefined, ...otherSeeds]) {
+    const before = (await vary(lab, index, from, seed))[metric]
+    const after = (await vary(lab, index, to, seed))[metric]
+    // A metric without a value is null, which would compare as 0.
+    const change = (after ?? NaN) - (before ?? NaN)
+    if (direction === 'rises' ? change > 0 : change < 0) continue
+    expect(seed, `on the README's seed, "${metric}" went from ${before} to ${after}`).toBeDefined()
+    failures.push(`from ${before} to ${after} on seed ${seed}`)
+  }
+  expect(failures.length, `"${metric}" went ${failures.join(', and ')}`).toBeLessThanOrEqual(1)
+})
+
+describe('the results that the text promises', () => {
+  test('03-gossip: four times the nodes take less than 1.5 times as long to reach', async () => {
+    const small = await vary('03-gossip', 0, 'fanout=4, size=250')
+    const large = await vary('03-gossip', 0, 'fanout=4, size=1000')
+    expect(large['time to 95%']! / small['time to 95%']!).toBeLessThan(1.5)
   })
 
   test('04-partitions: sending the whole store costs the stated bytes per entry', () => {
@@ -105,15 +227,24 @@ describe('the results that the text promises', () => {
     expect(proseOf('05-eclipse')).toContain(`knows ${Number(honest) - 1} honest peers`)
   })
 
+  test('05-eclipse: the figures for the starter and for the core tasks are those of their runs', async () => {
+    const odds = 'restarts the attacker would win'
+    const starter = await vary('05-eclipse', 0, 'after nothing')
+    const core = await vary('05-eclipse', 1, 'after choose')
+    expectMention('05-eclipse', `With the starter, it's ${100 * starter[odds]!}%`)
+    const percentOf = (metric: string) => `${Math.round(100 * core[metric]!)}%`
+    expectMention('05-eclipse', `about ${percentOf('tried addresses captured')} and ${percentOf(odds)}`)
+  })
+
   test('07-nat: the second run takes eight latencies', async () => {
-    const time = (await vary('07-nat', 1))['time from circuit to direct connection']!
+    const time = (await vary('07-nat', 1, ''))['time from circuit to direct connection']!
     expect(proseOf('07-nat')).toContain(`Every packet takes ${time / 8} ms`)
     expect(proseOf('07-nat')).toContain(`8 × ${time / 8} ms = ${time} ms`)
   })
 
   test('10-swarm: in-order requests keep the seed and the contributors longer', async () => {
     const secondsWith = async (order: string) => {
-      const command = `${commandsOf('10-swarm')[1]} --packets packets.jsonl`
+      const command = `${commandsOf('10-swarm')[2]} --packets packets.jsonl`
       const metrics = await run('10-swarm', command, (code) => code.replace('holders(a) - holders(b)', order))
       const lines = readFileSync(join(workspace, 'packets.jsonl'), 'utf8').trim().split('\n')
       const { sent } = lines.map((line) => JSON.parse(line)).findLast(({ from }) => from === 1)
