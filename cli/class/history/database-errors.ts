@@ -13,7 +13,7 @@ const codes = { error: 1, ioError: 10, corrupt: 11, full: 13, notADatabase: 26 }
 export class DamagedDatabase extends UsageError {
   constructor(message: string, path: string, cause?: unknown) {
     const move =
-      'To start over or to replace the file, move it and any journal beside it, or choose another directory with --out.'
+      'To start over or to replace the file, move it and its journal, if any, out of the way, or choose another directory with --out.'
     super(message, `${move}\n${describeRecovery(path)}`, cause)
   }
 }
@@ -37,7 +37,7 @@ export function explainDatabaseError(error: unknown, action: 'open' | 'read' | '
 /** Says what's lost with a database, and how to get it back. */
 export function describeRecovery(path: string): string {
   return [
-    'Without the database, grading starts over: it loses your manual grades, corrected times, lab revisions, and any uploads that your files no longer have.',
+    'Without the database, grading starts over: it loses your manual grades, corrected times, saved options, lab revisions, and any uploads that your files no longer have.',
     `If you have your own copy of ${basename(path)}, put it back, and grade again.`,
     ...suggestBackup(path),
   ].join('\n')

@@ -27,12 +27,16 @@ export function prepareLossWarning(path: string): (() => string[]) | undefined {
   const gradebook = join(dirname(path), 'gradebook.csv')
   const moved = join(nextBackupDirectory(dirname(path)), 'gradebook.csv')
   const hadGradebook = isFile(gradebook)
+  const locateGradebook = (): string =>
+    isFile(moved)
+      ? `The earlier gradebook is now at ${moved}`
+      : `The earlier gradebook is still at ${gradebook}, so copy it before you grade again.`
   return () => [
     '',
     `Warning: This class has been graded before, but its database, ${path}, was missing or empty.`,
     describeRecovery(path),
-    "If you can't recover the class, set its manual grades and times again before you upload any grades.",
-    ...(hadGradebook ? [`The earlier gradebook is at ${isFile(moved) ? moved : gradebook}`] : []),
+    "If you can't recover the class, enter the manual grades, times, and options again before you upload any grades.",
+    ...(hadGradebook ? [locateGradebook()] : []),
   ]
 }
 

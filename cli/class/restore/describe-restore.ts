@@ -11,10 +11,6 @@ import { compareManualGrades } from './compare-manual-grades.ts'
 import { compareSettings, listSavedOptions } from './compare-settings.ts'
 import { compareUploads } from './compare-uploads.ts'
 
-/** The class doesn't record a reset or a cleared option, so those look the same as a run that started over. */
-const startedOverAdvice =
-  "If you're recovering a lost database, skip any options after --out in the first command, because they could undo the recovered times and settings."
-
 /** @param hasImportFiles whether the restore wrote any gradebook for the platform */
 export function describeRestore(classes: ClassPair, regrades: readonly Change[], hasImportFiles: boolean): string[] {
   const { unreadCount, lost, returned, times } = compareUploads(classes)
@@ -87,27 +83,31 @@ function findMissingAssignments({ current, saved, followAssignment }: ClassPair)
 
 /** Grading comes first, because the other commands need the missing students and assignments. */
 function describeNextSteps(classes: ClassPair, changes: readonly Change[], needsGrading: boolean): string[] {
+  const { classFile, savedOptions, anyway } = classes.current.settings
+  const source = formatArgument(classFile ?? savedOptions?.submissions ?? 'SUBMISSIONS')
+  const grade = `npx peerlab class grade ${source} --out ${formatArgument(classes.folder)}`
   const options = changes.flatMap((each) => each.options ?? [])
   const commands = changes.flatMap((each) => each.command ?? [])
-  const grade = ['npx peerlab class grade', ...listGradingArguments(classes), ...options].join(' ')
   const hasEntries = options.length + commands.length > 0
-  const hasOptions = options.length > 0 || listSavedOptions(classes).some(({ value, restored }) => value !== restored)
   if (!hasEntries && !needsGrading) return []
+  const changesOptions =
+    classFile === undefined && listSavedOptions(classes).some((each) => each.value !== each.restored)
+  // The class doesn't record a reset time or a cleared option, so those look the same as a run that started over.
+  const mayUndoRecovery = options.length > 0 || changesOptions
+  const advice = `If you're recovering a lost database, the first command could undo the recovered times and options. Skip it, and run: ${grade}`
   return [
-    ...(classes.current.settings.anyway ? ['Your last run used --anyway, so add that again if it still applies.'] : []),
-    hasEntries
+    ...(anyway ? ['Your last run used --anyway, so add that again if it still applies.'] : []),
+    hasEntries || mayUndoRecovery
       ? 'To grade again and re-enter what you had before this restore, run the following in order. Leave out anything that you no longer want.'
       : 'To grade again, run:',
-    ...(hasOptions ? [startedOverAdvice] : []),
-    ...[grade, ...commands].map((command) => `  ${command}`),
+    ...(mayUndoRecovery ? [advice] : []),
+    ...[[grade, ...listGradingOptions(classes), ...options].join(' '), ...commands].map((command) => `  ${command}`),
   ]
 }
 
-function listGradingArguments(classes: ClassPair): string[] {
-  const { classFile, savedOptions, oralExams } = classes.current.settings
-  const out = `--out ${formatArgument(classes.folder)}`
-  if (classFile !== undefined) return [formatArgument(classFile), out]
+function listGradingOptions(classes: ClassPair): string[] {
+  const { classFile, oralExams } = classes.current.settings
+  if (classFile !== undefined) return []
   const options = listSavedOptions(classes).map(({ flag, value }) => `${flag} ${formatArgument(value)}`)
-  if (oralExams === false) options.push('--no-oral-exams')
-  return [formatArgument(savedOptions?.submissions ?? 'SUBMISSIONS'), out, ...options]
+  return oralExams === false ? [...options, '--no-oral-exams'] : options
 }

@@ -38,7 +38,7 @@ it('warns after an interrupted run, which leaves the gradebook in place', async 
   const { output, exitCode } = await runs.run((context) => gradeClass(context, plan, interrupt))
   expect([exitCode, warningIn(output)?.split('\n').at(-1)]).toEqual([
     130,
-    'The earlier gradebook is at grades/gradebook.csv',
+    'The earlier gradebook is still at grades/gradebook.csv, so copy it before you grade again.',
   ])
 })
 

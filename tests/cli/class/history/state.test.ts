@@ -15,7 +15,7 @@ beforeEach(() => void (out = createTempDir()))
 describe('ClassState', () => {
   const foreign =
     "wasn't created by Peerlab.\n" +
-    'To start over or to replace the file, move it and any journal beside it, or choose another directory with --out.\n' +
+    'To start over or to replace the file, move it and its journal, if any, out of the way, or choose another directory with --out.\n' +
     describeRecovery('/no-backups/class.sqlite')
   const newer = 'is from a newer version of Peerlab.\nUpdate Peerlab, and run this command again.'
   it.each([
