@@ -22,6 +22,8 @@ const syncTimeoutMs = 5000
 
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
+    // Unlike npm, pnpm passes the "--" on.
+    args: process.argv.slice(process.argv[2] === '--' ? 3 : 2),
     allowPositionals: true,
     options: {
       peer: { type: 'string', multiple: true, default: [] },

@@ -23,7 +23,9 @@ const reservations = {
 }
 
 try {
-  const { values } = parseArgs({ options: { port: { type: 'string' }, lan: { type: 'boolean' } } })
+  // Unlike npm, pnpm passes the "--" on.
+  const args = process.argv.slice(process.argv[2] === '--' ? 3 : 2)
+  const { values } = parseArgs({ args, options: { port: { type: 'string' }, lan: { type: 'boolean' } } })
   const dir = '.boards/.relay'
   const store = Store.open(dir)
   lockDirectory(dir, 'A relay')

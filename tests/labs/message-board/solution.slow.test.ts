@@ -39,6 +39,14 @@ test('a board starts while its relay is down, and prints its circuit address onc
   expect(await alice.lineWith('* Reachable at')).toContain(`${address}/p2p-circuit/p2p/`)
 })
 
+test('the board and the relay accept the leading "--" that pnpm passes on', async (context) => {
+  const dir = copyBoard({ [boardFile]: solution })
+  const relay = startScript(context, dir, 'src/run-relay.ts', '--', '--port', '0')
+  const address = (await relay.lineWith('--relay')).split(' ').at(-1)!
+  const alice = startTerminal(context, dir, '--', 'alice', '--relay', address)
+  expect(await alice.lineWith('/p2p-circuit')).toContain(`${address}/p2p-circuit/p2p/`)
+})
+
 test('the terminal explains a name in use, a port in use, a damaged key, and a wrong peer ID', async (context) => {
   const dir = copyBoard({ [boardFile]: solution })
   const errorOf = (...args: string[]): string =>
