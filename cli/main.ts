@@ -33,7 +33,7 @@ import { linkUiTypes } from './setup/link-ui.ts'
 import manifest from './package.json' with { type: 'json' }
 import { checkOptionsKeptByNpm } from './shared/npm-options.ts'
 import { fromCommander, printFailure, UnknownCommandError } from './shared/print-failure.ts'
-import { isInstalled, projectRoot, workspaceRoot } from './shared/project.ts'
+import { findInstalledPath, isInstalled, projectRoot, workspaceRoot } from './shared/project.ts'
 
 /** The commands in the order that help lists them. */
 const commandsByRole = {
@@ -56,8 +56,9 @@ const studentCommands = new Set(['lab', 'grade', 'practice', 'arena', 'node', 's
 export async function main(argv: readonly string[]): Promise<number> {
   exitOnBrokenPipe()
   if (isInstalled) {
-    linkEngine(projectRoot)
-    linkUiTypes(projectRoot)
+    const root = findInstalledPath(workspaceRoot) ?? projectRoot
+    linkEngine(root)
+    linkUiTypes(root)
   }
   return await runCommandLine(argv, createContext(argv))
 }

@@ -1,15 +1,41 @@
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 
-const commandsByLockFile = [
-  ['pnpm-lock.yaml', 'pnpm add --save-dev --save-exact --ignore-scripts'],
-  ['yarn.lock', 'yarn add --dev --exact'],
-  ['bun.lock', 'bun add --dev --exact'],
-] as const
+interface PackageManager {
+  readonly lockFiles: readonly string[]
+  /** Installs what package.json lists. */
+  readonly install: string
+  readonly add: string
+  /** Comes before `dev` and `exact` in the flags of `add`. */
+  readonly flagPrefix: string
+}
 
-/** Returns the command that pins these dev dependencies, with the package manager that installed the directory. */
-export function addCommand(dir: string, versions: { readonly [name: string]: string }): string {
-  const [, command] = commandsByLockFile.find(([file]) => existsSync(join(dir, file))) ?? []
+/** PowerShell's default execution policy blocks `npm.ps1`. */
+export const npmInstall = `${process.platform === 'win32' ? 'npm.cmd' : 'npm'} install`
+const npm = { lockFiles: ['package-lock.json'], install: npmInstall, add: npmInstall, flagPrefix: '--save-' }
+
+const managers: readonly PackageManager[] = [
+  // Without --ignore-scripts, pnpm fails until the user approves esbuild's install script.
+  {
+    lockFiles: ['pnpm-lock.yaml'],
+    install: 'pnpm install --ignore-scripts',
+    add: 'pnpm add --ignore-scripts',
+    flagPrefix: '--save-',
+  },
+  { lockFiles: ['yarn.lock'], install: 'yarn install', add: 'yarn add', flagPrefix: '--' },
+  { lockFiles: ['bun.lock', 'bun.lockb'], install: 'bun install', add: 'bun add', flagPrefix: '--' },
+  npm,
+]
+
+/** Returns the command that adds these dev dependencies, with the package manager that installed the directory. */
+export function addCommand(dir: string, versions: { readonly [name: string]: string }, { exact = true } = {}): string {
+  const { add, flagPrefix } = packageManagerOf(dir)
   const packages = Object.entries(versions).map(([name, version]) => `${name}@${version}`)
-  return `${command ?? 'npm install --save-dev --save-exact'} ${packages.join(' ')}`
+  return [add, `${flagPrefix}dev`, ...(exact ? [`${flagPrefix}exact`] : []), ...packages].join(' ')
+}
+
+/** The nearest lock file decides, because a monorepo only has one at its root. */
+export function packageManagerOf(dir: string): PackageManager {
+  const found = managers.find(({ lockFiles }) => lockFiles.some((file) => existsSync(join(dir, file))))
+  return found ?? (dirname(dir) === dir ? npm : packageManagerOf(dirname(dir)))
 }

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import { addCommand, npmInstall } from './add-command.ts'
 import { ExecutionError } from './failure.ts'
 import cli from '../package.json' with { type: 'json' }
-import { isInstalled, projectRoot } from './project.ts'
+import { findInstalledPath, isInstalled, projectRoot, workspaceRoot } from './project.ts'
 
 /** Package names, each with the version that we test. */
 type Versions = { readonly [name: string]: string }
@@ -31,7 +32,7 @@ export function requirePackages(feature: string, versions: Versions): void {
   const what = missing.length === 1 ? `the optional package ${missing[0]![0]}` : `${missing.length} optional packages`
   throw new ExecutionError(
     `${feature} needs ${what}, which ${missing.length === 1 ? "isn't" : "aren't"} installed.`,
-    `${installCommand()} ${missing.map(([name, version]) => `${name}@${version}`).join(' ')}`,
+    installHint(Object.fromEntries(missing)),
   )
 }
 
@@ -42,11 +43,11 @@ function canImport(name: string): boolean {
 
 /**
  * The packages must be installed alongside Peerlab. They're dev dependencies so that a published module doesn't inherit
- * them.
+ * them. They aren't pinned, because npm would then refuse a Peerlab that needs newer ones.
  */
-function installCommand(): string {
-  const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm' // PowerShell may refuse to run npm.ps1
-  const [dir = ''] = projectRoot.split(/[\\/]node_modules[\\/]/)
-  const isGlobal = !existsSync(join(dir, 'package.json'))
-  return isGlobal ? `Run: ${npm} install --global` : `In ${dir}, run: ${npm} install --save-dev`
+function installHint(versions: Versions): string {
+  const [dir = ''] = (findInstalledPath(workspaceRoot) ?? projectRoot).split(/[\\/]node_modules[\\/]/)
+  if (existsSync(join(dir, 'package.json'))) return `In ${dir}, run: ${addCommand(dir, versions, { exact: false })}`
+  const packages = Object.entries(versions).map(([name, version]) => `${name}@${version}`)
+  return `Run: ${npmInstall} --global ${packages.join(' ')}`
 }

@@ -1,6 +1,7 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { packageManagerOf } from './add-command.ts'
 
 /** Peerlab's root directory, regardless of the current directory. */
 export const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
@@ -19,8 +20,18 @@ export const packedRuns = join(projectRoot, 'stage', 'dist', 'runs.json')
 
 /** The suggested fix when one of Peerlab's own files is missing or corrupt. */
 export const reinstallHint = isInstalled
-  ? 'Reinstall the Peerlab package: npm install <file or URL>'
+  ? `Reinstall the Peerlab package: ${packageManagerOf(workspaceRoot).add} <file or URL>`
   : `Run "npm ci" in ${projectRoot} and try again.`
+
+/**
+ * Returns the `node_modules/peerlab` in or above a directory that leads to this Peerlab, if there is one. It survives a
+ * reinstall, whereas {@link projectRoot} may be in a package manager's store.
+ */
+export function findInstalledPath(dir: string): string | undefined {
+  const path = join(dir, 'node_modules', 'peerlab')
+  if (existsSync(path) && realpathSync(path) === realpathSync(projectRoot)) return path
+  return dirname(dir) === dir ? undefined : findInstalledPath(dirname(dir))
+}
 
 /** Returns the nearest directory at or above the current one that contains labs, or else the current directory. */
 function findWorkspace(): string {

@@ -9,7 +9,7 @@ import { readText } from '../../../shared/read-text.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
-import { projectRoot } from '../../shared/project.ts'
+import { findInstalledPath, projectRoot } from '../../shared/project.ts'
 import { messageBoardFiles } from './message-board-files.ts'
 
 /**
@@ -126,7 +126,7 @@ function enginePaths(dir: string): { readonly [specifier: string]: readonly stri
 }
 
 function pathToPeerlab(dir: string, file: string): string {
-  const path = relative(dir, join(projectRoot, file)).replaceAll('\\', '/')
+  const path = relative(dir, join(findInstalledPath(dir) ?? projectRoot, file)).replaceAll('\\', '/')
   return path.startsWith('.') ? path : `./${path}`
 }
 

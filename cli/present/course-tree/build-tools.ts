@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { assertPatchesApply } from '../../../course/decks/slidev-patches.ts'
 import { directoriesFor } from '../../../shared/directories.ts'
-import { addCommand } from '../../shared/add-command.ts'
+import { addCommand, packageManagerOf } from '../../shared/add-command.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { deckDependencies } from '../../shared/module-package.ts'
 import { isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
@@ -65,5 +65,5 @@ export function assertSupportedSlidev(clientDir = findPackage('@slidev/client'))
 export function installHint(): string {
   const path = join(workspaceRoot, 'package.json')
   const isListed = existsSync(path) && readFileSync(path, 'utf8').includes('"@slidev/cli"')
-  return `In that directory, run: ${isListed ? 'npm install' : addCommand(workspaceRoot, deckDependencies)}`
+  return `In that directory, run: ${isListed ? packageManagerOf(workspaceRoot).install : addCommand(workspaceRoot, deckDependencies)}`
 }

@@ -3,6 +3,7 @@ import { dirname, join, relative } from 'node:path'
 import { scenarios } from '@peerlab/engine'
 import { filesUnder } from '../../../shared/list-files.ts'
 import { isWithin } from '../student-repo/student-files.ts'
+import { packageManagerOf } from '../../shared/add-command.ts'
 import type { Context } from '../../shared/context.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
@@ -19,6 +20,7 @@ import {
   vitestConfig,
   vitestConfigFile,
 } from '../../labs/workspace/workspace-files.ts'
+import { repairPaths } from './repair-paths.ts'
 
 const gitignore = 'node_modules/\n.peerlab/\n.slidev/\ndist/\n'
 
@@ -55,6 +57,7 @@ export function initModule({ out }: Context, folder: string, name: string, isEmp
   if (starter !== undefined) saveStarter(starter, folder)
   out.line(isEmpty ? `Set up ${folder} for the module "${name}".` : `Created the module "${name}" in ${folder}:`)
   for (const path of [...files.keys()].sort()) out.line(`  ${path}`)
+  repairPaths(out, folder)
   out.line()
   // An installed package finds the module from the current directory, but a clone only looks in its workspace.
   const isFound = relative(workspaceRoot, folder) === '' || (isInstalled && !process.env['PEERLAB_WORKSPACE'])
@@ -65,7 +68,7 @@ export function initModule({ out }: Context, folder: string, name: string, isEmp
   out.line(`Run it:       ${peerlab} run ${name} --seed 7`)
   out.line(`Change it:    edit solutions/${name}/relay.ts, then ${peerlab} module starter ${name}`)
   out.line(`Check it:     ${peerlab} module check ${name}`)
-  out.line(`Present it:   ${isInstalled ? 'npm install, then ' : ''}${peerlab} start ${name}`)
+  out.line(`Present it:   ${isInstalled ? `${packageManagerOf(folder).install}, then ` : ''}${peerlab} start ${name}`)
 }
 
 /** Returns the template's files under the new name, with a starter that's generated from the solution. */

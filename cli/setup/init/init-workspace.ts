@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isWithin } from '../student-repo/student-files.ts'
+import { packageManagerOf } from '../../shared/add-command.ts'
 import type { Context } from '../../shared/context.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatCount } from '../../shared/format.ts'
@@ -15,6 +16,7 @@ import {
   uninstalledLabs,
   updateWorkspace,
 } from '../../labs/workspace/update-workspace.ts'
+import { repairPaths } from './repair-paths.ts'
 import { vitestSetupAdvice } from './vitest-advice.ts'
 import { addLaunchConfigurations, addVitestSettings, launchFile, settingsFile } from './launch-config.ts'
 
@@ -44,6 +46,7 @@ export function initWorkspace({ out }: Context, cwd: string): void {
   }
   // In a class repository, an existing file may come from git, and editing it would make the next pull fail.
   const mayEdit = !existsSync(join(dir, classHistoryFile))
+  repairPaths(out, dir)
   for (const [file, what, outcome] of [
     [launchFile, 'debug configurations', addLaunchConfigurations(dir, mayEdit)],
     [settingsFile, 'test settings', addVitestSettings(dir, mayEdit)],
@@ -72,7 +75,7 @@ export function announceUpdates({ err }: Context, dir: string): void {
     const outdated = outdatedLabs(dir)
     if (uninstalled.length > 0) {
       err.line(`Note: Your class has new labs that aren't installed yet: ${uninstalled.join(', ')}.`)
-      err.line('To install them, run: npm install')
+      err.line(`To install them, run: ${packageManagerOf(dir).install}`)
     } else if (outdated.length > 0 && hasCopiedLabs(dir)) {
       err.line(`Note: Peerlab has new files for ${outdated.join(', ')}.`)
       err.line('To get them without changing your work, run: npx peerlab init')

@@ -4,7 +4,7 @@ import { parseExpressionAt, type Expression, type ObjectExpression } from 'acorn
 import { messageBoard } from '../../../course/labs/message-board.ts'
 import { readBytes } from '../../../shared/read-text.ts'
 import { findOwnVitestConfig, vitestConfigFile } from '../../labs/workspace/workspace-files.ts'
-import { projectRoot } from '../../shared/project.ts'
+import { findInstalledPath, projectRoot } from '../../shared/project.ts'
 
 export const launchFile = '.vscode/launch.json'
 export const settingsFile = '.vscode/settings.json'
@@ -48,7 +48,8 @@ export function vitestSettings(dir: string): object {
 }
 
 function peerlabFolder(dir: string): string {
-  return ['${workspaceFolder}', relative(dir, projectRoot).replaceAll('\\', '/')].filter(Boolean).join('/')
+  const path = relative(dir, findInstalledPath(dir) ?? projectRoot).replaceAll('\\', '/')
+  return ['${workspaceFolder}', path].filter(Boolean).join('/')
 }
 
 function skippedByDebugger(root: string): string[] {

@@ -1,7 +1,7 @@
 /**
  * Tests the CLI's small utilities: formatting, suggestions, renaming, npm, and the files around an installed package.
  */
-import { transformSync } from 'esbuild'
+import { buildSync } from 'esbuild'
 import childProcess from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -186,12 +186,12 @@ test("moduleRoots() returns Peerlab's directory, direct dependencies that have t
 
 test('an installed Peerlab uses the nearest directory with labs as its workspace, or else the current directory', async () => {
   // Node doesn't strip types inside node_modules.
-  const { code } = transformSync(readFileSync(join(projectRoot, 'cli', 'shared', 'project.ts'), 'utf8'), {
-    loader: 'ts',
-  })
+  const entryPoints = [join(projectRoot, 'cli', 'shared', 'project.ts')]
+  const { outputFiles } = buildSync({ entryPoints, bundle: true, format: 'esm', platform: 'node', write: false })
   const installed = 'node_modules/peerlab/cli/project.mjs'
   writeFiles(workspace, {
-    [installed]: code,
+    [installed]: outputFiles[0]!.text,
+    'a/yarn.lock': '',
     'a/labs/one/manifest.json': '',
     'a/labs/notes': '',
     'a/b/labs/two/notes': '',
@@ -206,7 +206,7 @@ test('an installed Peerlab uses the nearest directory with labs as its workspace
   expect(await calledIn('a/b/c')).toMatchObject({
     isInstalled: true,
     workspaceRoot: join(workspace, 'a'),
-    reinstallHint: expect.stringContaining('npm install'),
+    reinstallHint: 'Reinstall the Peerlab package: yarn add <file or URL>',
   })
   expect((await calledIn('other')).workspaceRoot).toBe(join(workspace, 'other'))
 })

@@ -21,5 +21,5 @@ test("an unsupported Vitest names the fix, and still runs the workspace's other 
   const { output, tests } = await workspace.runVitest()
   expect(tests.map(({ title, status }) => [title, status])).toEqual([['own', 'passed']])
   expect(output).toContain(`Peerlab's labs require Vitest 5, but this is Vitest 6.0.0.
-In ${workspace.dir}, run: pnpm add --save-dev --save-exact --ignore-scripts vitest@5`)
+In ${workspace.dir}, run: pnpm add --ignore-scripts --save-dev --save-exact vitest@5`)
 })

@@ -1,7 +1,7 @@
 /** Installs the published packages in each way that the manual describes, outside the project. */
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
@@ -100,7 +100,7 @@ describe('Peerlab installed from the prebuilt Git branch', () => {
     expect(peerlab(other, 'run', 'relays', '--seed', '7')).toContain('Fingerprint')
     const start = spawnSync(process.execPath, [launcherIn(other), 'start', 'relays', '--no-open'], { cwd: other, env })
     expect(String(start.stderr)).toMatch(
-      /relays requires Slidev.*\n.*npm install --save-dev --save-exact @slidev\/cli@/,
+      /relays requires Slidev.*\n.*npm(?:\.cmd)? install --save-dev --save-exact @slidev\/cli@/,
     )
   })
 
@@ -181,6 +181,31 @@ describe('a command that needs optional packages', () => {
     expect(await exportPdf('relays')).toBeGreaterThan(1)
   })
 })
+
+// On Windows, pnpm's launcher is a batch file, which `run` can't start.
+it.skipIf(process.platform === 'win32')(
+  'grades, runs live nodes, and type-checks after a clean reinstall with pnpm and the suggested commands',
+  () => {
+    const tools = emptyFolder('pnpm')
+    run(tools, 'npm', 'install', '--prefix', '.', 'pnpm@12')
+    const folder = emptyFolder('with pnpm')
+    const pnpm = (...args: string[]): string => run(folder, join(tools, 'node_modules', '.bin', 'pnpm'), ...args)
+    const follow = (advice: string): string => pnpm(.../run: pnpm (.*)/.exec(advice)![1]!.split(' '))
+    pnpm('add', '--ignore-scripts', packed)
+    follow(peerlab(folder, 'init'))
+    follow(spawnSync(process.execPath, [launcherIn(folder), 'live', 'gossip'], { cwd: folder, env }).stderr.toString())
+    rmSync(join(folder, 'node_modules'), { recursive: true })
+    pnpm('install', '--ignore-scripts')
+    copyDirectory(join(projectRoot, 'solutions', '00-hello'), join(folder, 'labs', '00-hello'))
+    // Each of these throws if it fails.
+    run(folder, process.execPath, typescript)
+    pnpm('exec', 'vitest', 'run', 'labs/00-hello')
+    peerlab(folder, 'lab', 'check', '00-hello')
+    peerlab(folder, 'live', 'gossip', '--nodes', '3', '--seed', '7')
+    run(folder, process.execPath, '--eval', "import('@peerlab/engine')")
+  },
+  600_000,
+)
 
 it("installs offline with the commands on the presenter's install page", async () => {
   run(projectRoot, process.execPath, 'cli/setup/packaging/pack-offline.ts', '--to', tempDir, packed)

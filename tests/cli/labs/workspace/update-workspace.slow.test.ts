@@ -105,7 +105,7 @@ test('in a class repository, an update changes only starter files, so that the n
 test('tells a student who pulled a new lab to run npm install', () => {
   const dir = oldWorkspace()
   writeHistory(join(dir, classHistoryFile), new Map([['labs/99-next/manifest.json', ['id']]]))
-  expect(noticeIn(dir)).toMatch(/99-next.*\n.*npm install\n$/)
+  expect(noticeIn(dir)).toMatch(/99-next.*\n.*npm(?:\.cmd)? install\n$/)
 })
 
 test.each(['03-gossip/gossip.ts', '05-eclipse/attacker.ts', '03-gossip/my-solution.ts'])(

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { assertSupportedSlidev, findPackage } from '../../../../cli/present/course-tree/build-tools.ts'
+import { npmInstall } from '../../../../cli/shared/add-command.ts'
 import { deckDependencies } from '../../../../cli/shared/module-package.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
@@ -17,7 +18,7 @@ test('accepts any Slidev that takes the patches, and otherwise names the version
   expect(() => assertSupportedSlidev(dir)).toThrow(
     expect.objectContaining({
       message: "Peerlab's theme doesn't support Slidev 99.0.0.",
-      fix: `In ${join(projectRoot, 'slides')}, run: npm install --save-dev --save-exact @slidev/cli@${deckDependencies['@slidev/cli']}`,
+      fix: `In ${join(projectRoot, 'slides')}, run: ${npmInstall} --save-dev --save-exact @slidev/cli@${deckDependencies['@slidev/cli']}`,
     }),
   )
 })
