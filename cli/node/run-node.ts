@@ -11,7 +11,7 @@ import { findManifest } from '../grading/lab/manifest.ts'
 import { copyParts } from '../labs/copy-parts.ts'
 import { parseAddress } from '../labs/room.ts'
 import type { Context } from '../shared/context.ts'
-import { CliError, ExecutionError, UsageError } from '../shared/failure.ts'
+import { CliError, ExecutionError, requireNode, UsageError } from '../shared/failure.ts'
 import { optionalPackages, requirePackages } from '../shared/optional-packages.ts'
 import { workspaceRoot } from '../shared/project.ts'
 import { getOrCreateKey, lockDataDir } from './data-dir.ts'
@@ -49,6 +49,7 @@ export async function runNode(context: Context, request: NodeRequest): Promise<v
   if (name.length > maxNameLength)
     throw new UsageError(`The name "${safeLine(name)}" is too long.`, `Use at most ${maxNameLength} characters.`)
   if (data === '') throw new UsageError('--data is empty.', 'Name a directory, as in --data second-node.')
+  requireNode('"peerlab node"')
   const connect = await chooseTransport(request)
   const screen = new NodeConsole(context, json)
   const subject = builtIn ? new LocalSubject({ FullNode }) : await loadOwnNode(screen)

@@ -1,4 +1,5 @@
-import { isInstalled } from './project.ts'
+import { packageManagerOf } from './add-command.ts'
+import { isInstalled, workspaceRoot } from './project.ts'
 
 export const exitCodes = { done: 0, checksFailed: 1, wrongUse: 2, couldNotRun: 3 } as const
 
@@ -36,12 +37,27 @@ export class ExecutionError extends CliError {
 
 /** @param detail Node's message about the missing package */
 export function missingPackageError(detail: string, cause?: unknown): ExecutionError {
+  const { install, add } = packageManagerOf(workspaceRoot)
   return new ExecutionError(
     `${isInstalled ? 'A required package is missing' : 'The installation is incomplete'}: ${detail}`,
     isInstalled
-      ? 'Run "npm install" to restore it. If your own code imports it, add it with: npm install <package>'
+      ? `Run "${install}" to restore it. If your own code imports it, add it with: ${add} <package>`
       : 'Run "npm ci" in Peerlab\'s directory and try again.',
     cause,
+  )
+}
+
+/**
+ * Throws on Bun's runtime, which reports a Node version, but lacks Node's permission model and parts of its inspector.
+ *
+ * @param feature The subject of the error message, such as `The grader`.
+ */
+export function requireNode(feature: string): void {
+  const { bun } = process.versions
+  if (bun === undefined) return
+  throw new ExecutionError(
+    `${feature} needs Node, but Peerlab is running on Bun ${bun}.`,
+    'Install Node if you haven\'t yet, and run the command with "bunx peerlab", without --bun.',
   )
 }
 

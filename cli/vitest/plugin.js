@@ -4,6 +4,8 @@ import { findBundledNode } from '../bin/bundled-node.js'
 import { isSupported, minimumVersion } from '../bin/node-version.js'
 
 export async function peerlab() {
+  if (process.versions.bun !== undefined)
+    throw new Error('The labs need Node, but Vitest is running on Bun.\nRun "bunx vitest", without --bun.')
   if (!isSupported()) runWorkersOnBundledNode()
   const options = { parentURL: import.meta.url, tsconfig: false }
   const { versionProblem } = await tsImport('./running-vitest.ts', options)

@@ -3,6 +3,7 @@ import { closeSync, mkdtempSync, openSync, realpathSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Readable, Writable } from 'node:stream'
+import { requireNode } from '../../shared/failure.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { killGroup, groupCpuTimeMs, spawnGroup } from './process-group.ts'
 import { createBridge } from './bridge.ts'
@@ -65,6 +66,7 @@ export class Sandbox {
     { transport = hasNamedPipes() ? 'pipes' : 'bridge', namespaces = true }: SandboxOptions = {},
     runtime: Runtime = lab instanceof Uint8Array ? 'module' : 'script',
   ) {
+    requireNode('The grader')
     const { sandboxPrefix, limitsPrefix, modulePrefix, helperPrefix } = protections()
     const confined = runtime === 'script' ? sandboxPrefix : modulePrefix
     const limited = runtime === 'script' ? limitsPrefix : helperPrefix

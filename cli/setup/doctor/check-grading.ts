@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { Grader, type GraderOptions } from '../../grading/grader.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
+import { requireNode } from '../../shared/failure.ts'
 import { reinstallHint } from '../../shared/project.ts'
 import type { DoctorResult } from '../../shared/doctor-result.ts'
 import { withWorkspaceTempDir } from '../../shared/workspace-temp-dir.ts'
@@ -27,6 +28,7 @@ export async function checkGrading(
   workspace: string,
   grade: GradeWarmUp = warmUpGrader(workspace),
 ): Promise<DoctorResult> {
+  requireNode('The grader')
   const first = await tryGrading(grade, {})
   if (first.problem === undefined) {
     const caveat =

@@ -18,8 +18,7 @@ import { checkWatching } from './check-watching.ts'
 import type { DoctorResult } from '../../shared/doctor-result.ts'
 
 const checks: readonly (readonly [name: string, run: () => DoctorResult | Promise<DoctorResult>])[] = [
-  // The Node version check always passes, because the launcher has already rejected unsupported versions.
-  ['node', () => ({ check: 'node', message: `Peerlab is running on Node ${process.versions.node}.` })],
+  ['node', () => checkRuntime()],
   ['packages', () => (isInstalled ? installedPackageResult() : checkPackages(projectRoot))],
   ['install-scripts', () => checkEsbuild()],
   // A failing rename blocks the event loop for seconds, so the rename check runs before the checks that have timeouts.
@@ -58,6 +57,12 @@ export async function runDoctor({ out, err, plain }: Context, isJson: boolean, l
     if (allPassed) out.line('No problems found. To see what to do next, run: npx peerlab')
   }
   if (!allPassed) process.exitCode = exitCodes.checksFailed
+}
+
+/** Always passes, because the launcher has already rejected an old Node, and the grader's check fails on Bun. */
+export function checkRuntime(): DoctorResult {
+  const { bun, node } = process.versions
+  return { check: 'node', message: `Peerlab is running on ${bun === undefined ? `Node ${node}` : `Bun ${bun}`}.` }
 }
 
 /** An installed package has no lockfile to compare its dependencies with. */

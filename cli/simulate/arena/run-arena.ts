@@ -6,7 +6,7 @@ import { BatchProgress } from '../../shared/batch/progress.ts'
 import { exitOnSignals } from '../../shared/batch/stop-signals.ts'
 import type { Context } from '../../shared/context.ts'
 import { OutputFile } from '../../shared/output-file.ts'
-import { UsageError } from '../../shared/failure.ts'
+import { requireNode, UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
 import { requireLab } from '../../labs/resolve-lab.ts'
 import { labsFolder } from '../../grading/lab/lab-folders.ts'
@@ -44,6 +44,7 @@ const maxSeeds = 1000
 
 /** Implements `peerlab arena`, which runs several people's lab files in one network. */
 export async function runArena(context: Context, request: ArenaRequest): Promise<void> {
+  requireNode('The arena')
   const { out, err } = context
   const manifest = resolveGameLab(request.lab)
   const seeds = readSeeds(request.seeds)

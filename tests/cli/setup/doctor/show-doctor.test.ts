@@ -3,22 +3,24 @@ import fs, { readdirSync } from 'node:fs'
 import files from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { Sandbox } from '../../../../cli/grading/sandbox/sandbox.ts'
 import { checkBrowser } from '../../../../cli/setup/doctor/check-browser.ts'
 import { checkEsbuild } from '../../../../cli/setup/doctor/check-esbuild.ts'
 import { checkFolder, assertBuildablePath } from '../../../../cli/shared/check-folder.ts'
+import { checkGrading } from '../../../../cli/setup/doctor/check-grading.ts'
 import { checkRenaming } from '../../../../cli/setup/doctor/check-renaming.ts'
 import { checkWatching } from '../../../../cli/setup/doctor/check-watching.ts'
 import type * as Doctor from '../../../../cli/setup/doctor/show-doctor.ts'
 import { ExecutionError } from '../../../../cli/shared/failure.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { fakeGrader } from '../../support/fake-grader.ts'
-import { fakePorts, replace, restoreAfterEach } from '../../support/fakes.ts'
+import { cliErrorOf, fakePorts, replace, restoreAfterEach } from '../../support/fakes.ts'
 import { beginWithLabs, inWorkspace, namesIn, runCli } from '../../support/workspace.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 import { normalizePaths } from '../../../support/transcript.ts'
 
-await inWorkspace<typeof Doctor>('setup/doctor/show-doctor.ts')
+const { checkRuntime } = await inWorkspace<typeof Doctor>('setup/doctor/show-doctor.ts')
 
 restoreAfterEach()
 beginWithLabs('00-hello')
@@ -83,6 +85,18 @@ test.each<[line: string, error: unknown, last: RegExp]>([
   ],
 ])('"%s" prints a failed check\'s problem and fix on one line', async (line, error, last) => {
   expect(await doctor(line, error)).toMatchObject({ code: 1, out: expect.stringMatching(last) })
+})
+
+test('on Bun, doctor names the runtime, and the commands that need Node say so', async () => {
+  process.versions['bun'] = '1.5.0'
+  onTestFinished(() => void delete process.versions['bun'])
+  const problem = 'needs Node, but Peerlab is running on Bun 1.5.0.'
+  const fix = 'Install Node if you haven\'t yet, and run the command with "bunx peerlab", without --bun.'
+  expect(checkRuntime().message).toBe('Peerlab is running on Bun 1.5.0.')
+  expect(await cliErrorOf(() => checkGrading(createTempDir()))).toBe(`3 The grader ${problem}\n${fix}`)
+  expect(await cliErrorOf(() => new Sandbox({ process: '', realm: '' }))).toBe(`3 The grader ${problem}\n${fix}`)
+  expect((await runCli('arena')).err).toBe(`Error: The arena ${problem}\n${fix}\n`)
+  expect((await runCli('node')).err).toBe(`Error: "peerlab node" ${problem}\n${fix}\n`)
 })
 
 test('the browser check fails if PEERLAB_BROWSER points to a missing file', async () => {
