@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 
 interface PackageManager {
   readonly lockFiles: readonly string[]
@@ -34,8 +34,13 @@ export function addCommand(dir: string, versions: { readonly [name: string]: str
   return [add, `${flagPrefix}dev`, ...(exact ? [`${flagPrefix}exact`] : []), ...packages].join(' ')
 }
 
-/** The nearest lock file decides, because a monorepo only has one at its root. */
+/** The nearest lock file decides, because a monorepo only has one at its root. A parent's counts if that's a project. */
 export function packageManagerOf(dir: string): PackageManager {
-  const found = managers.find(({ lockFiles }) => lockFiles.some((file) => existsSync(join(dir, file))))
-  return found ?? (dirname(dir) === dir ? npm : packageManagerOf(dirname(dir)))
+  const start = resolve(dir)
+  for (let each = start; ; each = dirname(each)) {
+    const has = (file: string): boolean => existsSync(join(each, file))
+    const found = managers.find(({ lockFiles }) => lockFiles.some(has))
+    if (found !== undefined && (each === start || has('package.json'))) return found
+    if (dirname(each) === each) return npm
+  }
 }

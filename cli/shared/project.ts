@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { packageManagerOf } from './add-command.ts'
 
@@ -28,9 +28,10 @@ export const reinstallHint = isInstalled
  * reinstall, whereas {@link projectRoot} may be in a package manager's store.
  */
 export function findInstalledPath(dir: string): string | undefined {
-  const path = join(dir, 'node_modules', 'peerlab')
+  const path = resolve(dir, 'node_modules', 'peerlab')
   if (existsSync(path) && realpathSync(path) === realpathSync(projectRoot)) return path
-  return dirname(dir) === dir ? undefined : findInstalledPath(dirname(dir))
+  const parent = resolve(dir, '..')
+  return parent === resolve(dir) ? undefined : findInstalledPath(parent)
 }
 
 /** Returns the nearest directory at or above the current one that contains labs, or else the current directory. */

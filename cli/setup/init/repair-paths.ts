@@ -6,6 +6,8 @@ import type { Output } from '../../shared/output.ts'
 import { findInstalledPath } from '../../shared/project.ts'
 import { launchFile, settingsFile } from './launch-config.ts'
 
+const configFiles = ['tsconfig.json', 'slides/tsconfig.json', launchFile, settingsFile]
+
 /** The start of a JSON string in which `init` wrote a path into the package. */
 const writtenPath = /"(\$\{workspaceFolder\}\/|(?=\.\.?\/))([^"\n]*node_modules\/peerlab)(?=\/(?:engine|cli|ui)\/)/g
 
@@ -18,10 +20,9 @@ const storePath = /\/(?:\.pnpm|\.bun|links)\//
  */
 export function repairPaths(out: Output, dir: string): void {
   const installed = findInstalledPath(dir)
-  if (installed === undefined) return
-  // A class's tsconfig.json comes from git, and editing it would make the next pull fail.
-  const tsconfigs = existsSync(join(dir, classHistoryFile)) ? [] : ['tsconfig.json', 'slides/tsconfig.json']
-  for (const file of [...tsconfigs, launchFile, settingsFile].filter((each) => existsSync(join(dir, each)))) {
+  // In a class repository, these files may come from git, and editing them would make the next pull fail.
+  if (installed === undefined || existsSync(join(dir, classHistoryFile))) return
+  for (const file of configFiles.filter((each) => existsSync(join(dir, each)))) {
     const text = readBytes(join(dir, file)).toString('latin1')
     const repaired = text.replace(writtenPath, (match, variable: string, path: string) => {
       const base = variable === '' ? join(dir, dirname(file)) : dir

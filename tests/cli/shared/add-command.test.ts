@@ -9,10 +9,11 @@ test.each([
   [['app/yarn.lock'], 'yarn add --dev --exact a@1'],
   [['app/bun.lock'], 'bun add --dev --exact a@1'],
   [['app/bun.lockb'], 'bun add --dev --exact a@1'],
-  [['pnpm-lock.yaml'], 'pnpm add --ignore-scripts --save-dev --save-exact a@1'],
-  [['yarn.lock', 'app/package-lock.json'], `${npmInstall} --save-dev --save-exact a@1`],
+  [['yarn.lock'], `${npmInstall} --save-dev --save-exact a@1`],
+  [['package.json', 'pnpm-lock.yaml'], 'pnpm add --ignore-scripts --save-dev --save-exact a@1'],
+  [['package.json', 'yarn.lock', 'app/package-lock.json'], `${npmInstall} --save-dev --save-exact a@1`],
   [['app/pnpm-lock.yaml', 'app/package-lock.json'], 'pnpm add --ignore-scripts --save-dev --save-exact a@1'],
-])('uses the package manager of the nearest lock file among %j', (lockFiles, command) => {
+])('uses the package manager of the nearest project among %j', (lockFiles, command) => {
   const dir = createTempDir()
   writeFiles(dir, Object.fromEntries(lockFiles.map((file) => [file, ''])))
   expect(addCommand(join(dir, 'app'), { a: '1' })).toBe(command)

@@ -41,7 +41,7 @@ test.each([
   [{ 'yarn.lock': '', 'node_modules/vitest/package.json': '' }, 'yarn add --dev --exact vite@8'],
 ])('init says what Vitest lacks if Peerlab is in a parent directory with %j', (files, command) => {
   const dir = hoistedWorkspace()
-  writeFiles(join(dir, '..'), files)
+  writeFiles(join(dir, '..'), { ...files, 'package.json': '{}' })
   expect(vitestSetupAdvice(dir)).toEqual([`To also check the labs with Vitest, run: ${command}`])
 })
 
@@ -58,7 +58,7 @@ test.each([`../${store}`, '../gone/node_modules/peerlab'])('replaces %s, and kee
 test.each([
   ['leads to another installation', { 'tsconfig.json': '["../other/node_modules/peerlab/engine/a.ts"]' }],
   ['starts from a baseUrl', { 'tsconfig.json': '{ "baseUrl": "..", "a": "./node_modules/peerlab/engine/a.ts" }' }],
-  ["is in a class's tsconfig.json", { 'tsconfig.json': `["../${store}/engine/a.ts"]`, [classHistoryFile]: '{}' }],
+  ["is in a class's repository", { [launchFile]: `["../../${store}/cli/a.js"]`, [classHistoryFile]: '{}' }],
 ])('keeps a path that %s', (_, files) => {
   expect(repaired(files)).toEqual(files)
 })
