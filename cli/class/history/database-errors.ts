@@ -13,8 +13,8 @@ const codes = { error: 1, ioError: 10, corrupt: 11, full: 13, notADatabase: 26 }
 export class DamagedDatabase extends UsageError {
   constructor(message: string, path: string, cause?: unknown) {
     const move =
-      'To start over or to replace the file, move it and its journal, if any, out of the way, or choose another directory with --out.'
-    super(message, `${move}\n${describeRecovery(path)}`, cause)
+      'Before you use your own copy or start over, move this file and any journal out of the way, or choose another directory with --out.'
+    super(message, `${describeRecovery(path)}\n${move}`, cause)
   }
 }
 

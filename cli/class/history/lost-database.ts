@@ -44,6 +44,11 @@ export function prepareLossWarning(path: string): (() => string[]) | undefined {
 function hasEarlierOutput(path: string): boolean {
   const beside = (name: string): string => join(dirname(path), name)
   if (isFile(beside('gradebook.csv')) && isFile(beside(locationsFile))) return true
-  if (isFile(beside('index.html')) && isOurPage(readFileSync(beside('index.html'), 'utf8'))) return true
-  return listBackups(path).length > 0
+  try {
+    const page = isFile(beside('index.html')) ? readFileSync(beside('index.html'), 'utf8') : ''
+    return isOurPage(page) || listBackups(path).length > 0
+  } catch {
+    // Files that we may not read are unlikely to be ours.
+    return false
+  }
 }

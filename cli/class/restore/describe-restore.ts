@@ -94,7 +94,8 @@ function describeNextSteps(classes: ClassPair, changes: readonly Change[], needs
     classFile === undefined && listSavedOptions(classes).some((each) => each.value !== each.restored)
   // The class doesn't record a reset time or a cleared option, so those look the same as a run that started over.
   const mayUndoRecovery = options.length > 0 || changesOptions
-  const advice = `If you're recovering a lost database, the first command could undo the recovered times and options. Skip it, and run: ${grade}`
+  const instead = classFile === undefined ? 'grade with your usual options.' : `run: ${grade}`
+  const advice = `If you're recovering a lost database, the first command could undo the recovered times and options. Skip it, and ${instead}`
   return [
     ...(anyway ? ['Your last run used --anyway, so add that again if it still applies.'] : []),
     hasEntries || mayUndoRecovery

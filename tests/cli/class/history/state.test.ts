@@ -15,8 +15,8 @@ beforeEach(() => void (out = createTempDir()))
 describe('ClassState', () => {
   const foreign =
     "wasn't created by Peerlab.\n" +
-    'To start over or to replace the file, move it and its journal, if any, out of the way, or choose another directory with --out.\n' +
-    describeRecovery('/no-backups/class.sqlite')
+    describeRecovery('/no-backups/class.sqlite') +
+    '\nBefore you use your own copy or start over, move this file and any journal out of the way, or choose another directory with --out.'
   const newer = 'is from a newer version of Peerlab.\nUpdate Peerlab, and run this command again.'
   it.each([
     ["has another application's tables", 'CREATE TABLE own (a)'],

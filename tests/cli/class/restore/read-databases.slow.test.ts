@@ -183,10 +183,9 @@ it.each([
   damage()
   await readError()
   const { stderr } = await call(['class', 'set', 'bob', 'gossip', '5', '--why', 'a test', '--out', runs.out])
-  expect(runs.hidePaths(stderr).split('\n').slice(-3)).toEqual([
+  expect(runs.hidePaths(stderr).match(/^To recover.*|^ +npx.*/gm)).toEqual([
     'To recover the class from its newest intact backup, run:',
     '  npx peerlab class restore grades/backups/before-withdraw-1',
-    '',
   ])
 })
 
