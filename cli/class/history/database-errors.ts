@@ -37,7 +37,8 @@ export function explainDatabaseError(error: unknown, action: 'open' | 'read' | '
 /** Says what's lost with a database, and how to get it back. */
 export function describeRecovery(path: string): string {
   return [
-    'Without the database, grading starts over: it loses your manual grades, corrected times, saved options, lab revisions, and any uploads that your files no longer have.',
+    'Without the database, grading starts over: it loses your manual grades, corrected times, saved options, ' +
+      'lab revisions, and any uploads that your files no longer have.',
     `If you have your own copy of ${basename(path)}, put it back, and grade again.`,
     ...suggestBackup(path),
   ].join('\n')

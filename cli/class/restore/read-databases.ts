@@ -48,7 +48,8 @@ function describeReplacement(backup: string, path: string): string {
     ...moves,
     fileCommand('cp', join(backup, stateFile), path),
     `  ${restoreCommand(backup)}`,
-    "Then grade again. Peerlab can't list what you changed after this backup, so check your manual grades and corrected times, and repeat any later withdrawal.",
+    "Then grade again. Peerlab can't list what you changed after this backup, " +
+      'so check your manual grades and corrected times, and repeat any later withdrawal.',
     "Any grade that you've imported since will look like your own edit on the platform.",
   ].join('\n')
 }

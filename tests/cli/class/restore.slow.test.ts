@@ -51,7 +51,7 @@ it('prints its lists and its own backup if it has replaced the class, but fails 
   mkdirSync(runs.path('grades/oral-exams.html'))
   const { code, stdout } = await runs.paste('restore', withdrawal.stdout)
   expect(code).toBe(3)
-  await expect(runs.hidePaths(stdout)).toMatchFileSnapshot('restore/snapshots/failed-write.txt')
+  await expect(runs.hidePaths(stdout)).toMatchFileSnapshot('snapshots/failed-restore.txt')
 })
 
 it("names a later upload that it takes back if the next run can't read it again", async () => {
