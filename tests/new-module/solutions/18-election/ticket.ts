@@ -22,7 +22,6 @@ export class HighestTicket implements Protocol<TicketMessage> {
   follow(ticket: number, from?: Address): void {
     this.#highest = ticket
     this.host.report('follows', { ticket })
-    for (const peer of this.host.neighbors)
-      if (peer !== from) this.host.send(peer, { type: 'ticket', ticket })
+    for (const peer of this.host.neighbors) if (peer !== from) this.host.send(peer, { type: 'ticket', ticket })
   }
 }
