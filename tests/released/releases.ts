@@ -20,6 +20,7 @@ export const releases = [
   '539d2a6',
   '455c8c8',
   'd317648',
+  '910d66a',
 ]
 
 /** The contents of a lab's files, by name. */
