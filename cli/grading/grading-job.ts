@@ -3,7 +3,7 @@ import type { FailingRun, SearchProgress, SearchRun } from '@peerlab/engine/judg
 import type { PredictionValues } from '../../course/labs/guesses.ts'
 import type { QuizQuestion } from '../../course/labs/quiz.ts'
 import type { Manifest } from './lab/manifest.ts'
-import { listFiles } from './languages/detect.ts'
+import { listFiles } from './languages/language.ts'
 import {
   languageOfFile,
   languagesOf,

@@ -1,4 +1,3 @@
-import { readdirSync, type Dirent } from 'node:fs'
 import { basename, join } from 'node:path'
 import { LabProblem, readLabFile } from '../../../compiler/labs/lab-file.ts'
 import { isStarterText } from '../lab/is-starter-text.ts'
@@ -11,10 +10,10 @@ import {
   exportPattern,
   isLanguagePath,
   isSafePath,
-  isSkippedDirectory,
   languageNames,
   languageOfFile,
   languagesOf,
+  listFiles,
   mainFileOf,
   rootFilesOf,
   type CompiledLanguage,
@@ -37,7 +36,7 @@ export interface DetectOptions {
   readonly language?: Language | undefined
 }
 
-export const sourceLimits = { files: 50, bytes: 1_000_000, depth: 6 } as const
+export const sourceLimits = { files: 50, bytes: 1_000_000 } as const
 
 /** Where we look for the main file. The later entries cover uploads that leave out the enclosing directories. */
 const sourceDirs = { rust: ['rust/src', 'rust', 'src', ''], go: ['go', ''] } as const
@@ -109,23 +108,6 @@ export function sourceOfFile(manifest: Manifest, path: string): Source {
   const main = mainFileOf(manifest, language)
   const { text } = readLabFile(path, basename(path), sourceLimits.bytes)
   return { language, lab: manifest.id, main, dir: '', files: [{ path: main, text }] }
-}
-
-/** Lists the Rust and Go files in a directory, as sorted relative paths. */
-export function listFiles(dir: string, prefix = '', depth = 0): string[] {
-  let entries: Dirent[]
-  try {
-    entries = readdirSync(join(dir, prefix), { withFileTypes: true })
-  } catch {
-    return [] // The caller reports that the main file is missing.
-  }
-  const paths = entries.flatMap((entry) => {
-    const path = prefix + entry.name
-    if (entry.isFile()) return isLanguagePath(path) ? [path] : []
-    const isSearched = entry.isDirectory() && depth < sourceLimits.depth && !isSkippedDirectory(entry.name)
-    return isSearched ? listFiles(dir, `${path}/`, depth + 1) : []
-  })
-  return paths.sort()
 }
 
 function findWork(manifest: Manifest, files: readonly SourceFile[], language: Language): Detection | undefined {

@@ -1,21 +1,15 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { extensions, type CompiledLanguage, type Language } from '../../../course/labs/language-files.ts'
 import { projectRoot } from '../../shared/project.ts'
 import type { Manifest } from '../lab/manifest.ts'
 
-/** A language whose code is compiled to WebAssembly. */
-export type CompiledLanguage = 'rust' | 'go'
-export type Language = 'ts' | CompiledLanguage
+export * from '../../../course/labs/language-files.ts'
 
 /** When nothing else decides between a student's solutions, the first of these wins. */
 export const languages = ['ts', 'rust', 'go'] as const satisfies readonly Language[]
 
 export const languageNames = { ts: 'TypeScript', rust: 'Rust', go: 'Go' } as const satisfies Record<Language, string>
-
-export const extensions = { rust: '.rs', go: '.go' } as const satisfies Record<CompiledLanguage, string>
-
-/** The file in a lab directory that remembers the student's choice. It's committed, so that the grader sees it too. */
-export const choiceFile = 'language.txt'
 
 /** Cargo's default root for a library, which a crate may use instead of the lab's main file. */
 export const crateRoot = 'lib.rs'
@@ -66,10 +60,6 @@ export function starterPath(lab: LabName, language: CompiledLanguage): string {
   return join(sdkDir, 'starters', lab.id, mainFileOf(lab, language))
 }
 
-export function languageOfFile(name: string): CompiledLanguage | undefined {
-  return (['rust', 'go'] as const).find((language) => name.endsWith(extensions[language]))
-}
-
 /** File names become paths and compiler arguments, so they can't leave the directory or look like an option. */
 export function isSafePath(path: string): boolean {
   return /^(?:\w[\w.-]{0,99}\/){0,6}\w[\w.-]{0,99}$/.test(path)
@@ -89,15 +79,4 @@ export function exportPattern(language: CompiledLanguage, name = '\\w+'): RegExp
 /** Returns the names in a Rust file's `mod name;` declarations. */
 export function declaredModules(text: string): string[] {
   return Array.from(text.replace(/\/\/.*/g, '').matchAll(/\bmod\s+(\w+)\s*;/g), ([, name]) => name!)
-}
-
-/** Whether a directory holds build output, dependencies, or tool settings instead of a student's code. */
-export function isSkippedDirectory(name: string): boolean {
-  return name.startsWith('.') || ['target', 'vendor', 'node_modules'].includes(name)
-}
-
-/** Whether a path in a lab directory can affect a Rust or Go submission. */
-export function isLanguagePath(path: string): boolean {
-  if (path === choiceFile) return true
-  return languageOfFile(path) !== undefined && !path.endsWith('_test.go') && !path.split('/').some(isSkippedDirectory)
 }

@@ -2,8 +2,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
-import { listFiles } from '../../grading/languages/detect.ts'
-import { languageOfFile, rootFilesOf, type CompiledLanguage } from '../../grading/languages/language.ts'
+import { languageOfFile, listFiles, rootFilesOf, type CompiledLanguage } from '../../grading/languages/language.ts'
 import { writeProject } from './use-language.ts'
 
 /**

@@ -3,11 +3,12 @@ import { basename, dirname, join } from 'node:path'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
-import { chosenLanguage, listFiles } from '../../grading/languages/detect.ts'
+import { chosenLanguage } from '../../grading/languages/detect.ts'
 import {
   choiceFile,
   languageNames,
   languagesOf,
+  listFiles,
   rootFilesOf,
   type CompiledLanguage,
   type Language,
