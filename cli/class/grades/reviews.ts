@@ -1,6 +1,6 @@
 /**
  * Decides which grades the instructor should review: those that depend on an uncertain time, and those below full points
- * whose code never ran or whose student submitted possible work that the grade doesn't reflect.
+ * whose code never ran, is for another seed than the assigned one, or came with possible work that wasn't graded.
  */
 import { describeFailure, whyNotRun, type LabReport } from '../../grading/report.ts'
 import { uploadId } from '../history/upload-ids.ts'
@@ -105,6 +105,8 @@ function reviewTimes(
 function describeRun(report: LabReport, isSuspectZero: boolean): string | undefined {
   const reason = whyNotRun(report)
   if (reason !== undefined) return `the code didn't load or run: ${reason}`
+  const otherSeed = report.tasks.find(({ details }) => details?.rule === 'incident/assigned-seed')
+  if (otherSeed !== undefined) return `the diagnosis is for another seed: ${describeFailure(otherSeed)}`
   const failed = report.tasks.find(({ status }) => status !== 'passed')
   return isSuspectZero && failed ? `the code earned no points: ${describeFailure(failed)}` : undefined
 }

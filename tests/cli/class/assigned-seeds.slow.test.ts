@@ -21,11 +21,10 @@ test('class grade requires the seed that class seeds lists', async () => {
   const listing = captureOutput()
   listSeeds(listing.context, roster, {})
   expect(listing.said()).toContain(String(assignedSeed('s1')))
-  await gradeClass(
-    captureOutput().context,
-    await planGrading({ submissions: join(dir, 'in'), labs: '16g', roster, out }),
-  )
+  const grading = captureOutput()
+  await gradeClass(grading.context, await planGrading({ submissions: join(dir, 'in'), labs: '16g', roster, out }))
   expect(Object.values(filesOf(out)).join()).toContain(`your assigned seed, ${assignedSeed('s1')}`)
+  expect(grading.said()).toContain("the diagnosis is for another seed: seed is 1004, which isn't the assigned one")
 
   writeFiles(dir, { 'roster.csv': 'id,formerly\ns2,s1\n' })
   const { term, manifests, labSubmissions } = await planGrading({ submissions: join(dir, 'in'), out })
