@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { describeMedal, medalOf } from '../../course/labs/challenges.ts'
+import { describeOutdated, type Outdated } from '../../course/labs/passes.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import LabIcon from '../../ui/labs/LabIcon.vue'
 import { splitTitle } from './steps/steps.ts'
@@ -11,6 +12,7 @@ import type { Drawer, DrawerName } from './use-drawer.ts'
 const { lab, passed } = defineProps<{
   lab: Lab
   passed: readonly string[]
+  outdated?: Outdated | undefined
   drawer: Drawer
   drawers: readonly DrawerName[]
   /** Takes the place of the link to the other labs. */
@@ -47,7 +49,9 @@ const score = computed(() => {
       >
         {{ strings.drawers[name] }}
       </button>
-      <span class="soft score">{{ score }}</span>
+      <span class="soft score"
+        >{{ score }}<small v-if="outdated">{{ ` ${describeOutdated(outdated.reason)}` }}</small></span
+      >
     </div>
     <slot name="actions" />
   </header>
@@ -78,6 +82,18 @@ h1 {
 .is-long {
   font-size: 17px;
   line-height: 1.1;
+}
+.score {
+  position: relative;
+}
+/* It comes and goes as the student types and checks, which mustn't move the steps. */
+.score small {
+  position: absolute;
+  top: 100%;
+  right: 0;
+  font-size: 13px;
+  line-height: 1;
+  white-space: nowrap;
 }
 @media (max-width: 900px) {
   .lab-header {

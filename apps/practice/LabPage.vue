@@ -58,7 +58,7 @@ const { lab, linked, chapterUrl } = defineProps<{
 }>()
 
 const labWork = useWork(lab, labs)
-const { work, source, code, compileProblem, change, codeNow } = labWork
+const { work, outdated, source, code, compileProblem, change, codeNow } = labWork
 const drawer = useDrawer(codeNow)
 const { step, tab, open, go } = useLabNavigation(lab, () => linked, labWork, drawer)
 const task = computed(() => lab.tasks[step.value])
@@ -210,9 +210,9 @@ defineExpose({ flush: labWork.flush })
     :class="{ 'is-stacked': isStacked, 'has-code-drawer': hasCodeDrawer, 'is-code-closed': isCodeClosed }"
     :data-side-pane="hasCodeDrawer ? sidePane : undefined"
   >
-    <LabHeader v-bind="{ lab, drawer, drawers }" :passed="work.passed">
+    <LabHeader v-bind="{ lab, drawer, drawers, outdated }" :passed="work.passed">
       <LabStepper
-        v-bind="{ lab, step }"
+        v-bind="{ lab, step, outdated }"
         :passed="work.passed"
         :failed="checks.failed.value"
         :is-menu="isSmall"

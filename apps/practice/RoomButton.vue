@@ -3,6 +3,7 @@
 import { reactive, ref, useTemplateRef } from 'vue'
 import { messageOf } from '../../shared/contain.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
+import { allFiles } from '../../ui/labs/code/work.ts'
 import type { TaskCheck } from './checks/use-task-check.ts'
 import { strings } from './strings.ts'
 import { useLabSharing } from './use-lab-sharing.ts'
@@ -42,7 +43,7 @@ async function withdraw(): Promise<void> {
 }
 
 async function sendCode(): Promise<void> {
-  const receipt = reporter.value!.send({ files: labWork.work.value.files, allowsErrors: true })
+  const receipt = reporter.value!.send({ files: allFiles(labWork.work.value), allowsErrors: true })
   codeStatus.value = await receipt.then(({ number }) => text.sent(number), messageOf)
 }
 </script>

@@ -1,12 +1,11 @@
 <!-- The versions of a lab's files that were replaced by a reset, a loaded file, another tab, or a change on disk. -->
 <script setup lang="ts">
-import { download } from './files.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import { strings } from './strings.ts'
 import type { Version } from '../../ui/labs/code/work.ts'
 
 const { lab } = defineProps<{ lab: Lab; versions: readonly Version[] }>()
-const emit = defineEmits<{ restore: [version: Version]; delete: [version: Version] }>()
+const emit = defineEmits<{ restore: [version: Version]; export: [version: Version]; delete: [version: Version] }>()
 
 const canRestore = ({ files }: Version): boolean => lab.files.some((name) => name in files)
 
@@ -30,13 +29,7 @@ function confirmDelete(version: Version): void {
         <button v-if="canRestore(version)" type="button" class="button" @click="emit('restore', version)">
           {{ strings.versions.restore }}
         </button>
-        <button
-          type="button"
-          class="button"
-          @click="download(`peerlab-${lab.id}-earlier`, { [lab.id]: version.files })"
-        >
-          {{ strings.versions.export }}
-        </button>
+        <button type="button" class="button" @click="emit('export', version)">{{ strings.versions.export }}</button>
         <button type="button" class="button" @click="confirmDelete(version)">{{ strings.versions.delete }}</button>
       </li>
     </ul>

@@ -53,8 +53,8 @@ export const strings = {
     intro: 'Intro',
     stretch: 'stretch',
     results: 'Results',
-    status: { open: 'to do', passed: 'passed', failed: 'failed' },
-    marks: { open: '', passed: ' ✓', failed: ' ✗' },
+    status: { open: 'to do', passed: 'passed', outdated: 'passed earlier', failed: 'failed' },
+    marks: { open: '', passed: ' ✓', outdated: ' (passed earlier)', failed: ' ✗' },
     position: (index: number, count: number) => `Task ${index + 1} of ${count}`,
     start: (index: number) => (index === 0 ? 'Start task 1' : `Continue with task ${index + 1}`),
     next: 'Next task',
@@ -71,6 +71,14 @@ export const strings = {
   results: {
     summary: (passed: number, all: number) =>
       passed < all ? `${passed} of ${all} tasks pass` : all === 1 ? 'The task passes' : `All ${all} tasks pass`,
+    passedEarlier: (passed: number, all: number) =>
+      `${passed} of ${all} ${all === 1 ? 'task' : 'tasks'} passed earlier`,
+    outdated: {
+      changed: 'Your code has changed since the last check',
+      unchecked: 'This code hasn’t been checked yet',
+    },
+    needCheck: (count: number) =>
+      `${count} ${count === 1 ? 'task that passed earlier needs' : 'tasks that passed earlier need'} another check.`,
     coreDone: 'Core done. All core tasks pass, and only stretch tasks remain.',
     notYet: 'Your results appear once the core tasks pass',
     checkAll: 'Check all tasks',
@@ -111,6 +119,8 @@ export const strings = {
     loadTitle: 'Load a .ts file or a ZIP archive that you downloaded earlier',
     notFound: (name: string, file: string) => `No lab file found in ${name}. Expected ${file}.`,
     unreadable: (name: string) => `Couldn’t read ${name} as a ZIP archive.`,
+    missing: (lab: string, imports: readonly string[]) =>
+      `Your ${lab} code imports ${imports.join(', ')}, which the download doesn’t include. Submit every file that it imports.`,
     starter: 'Reset to starter',
     undo: 'Undo and restore my file',
     label: 'Files',

@@ -8,7 +8,7 @@ import { labs } from '../../ui/labs/code/labs.ts'
 import { siteAddress } from './run-place.ts'
 import { workStore } from '../../ui/labs/code/work-store.ts'
 import { strings } from './strings.ts'
-import { haveSameText, replaceFiles, withStarter, type Work } from '../../ui/labs/code/work.ts'
+import { allFiles, haveSameText, replaceFiles, summarizeWork, withStarter, type Work } from '../../ui/labs/code/work.ts'
 import { syncStatus } from './workspace/connect.ts'
 
 /** Tracks the student's saved work in every lab, and loads or downloads it as an archive. */
@@ -39,13 +39,9 @@ export function useLabList() {
   const rows = computed(() =>
     labs.map((lab) => {
       const { graded, tasks } = lab
-      const done = tasks.filter(({ id }) => workByLab.value[lab.id]?.passed.includes(id))
-      const sum = (subset: typeof tasks): number => subset.reduce((total, { points }) => total + points, 0)
-      const progress = {
-        passed: done.length,
-        tasks: tasks.length,
-        ...(graded ? { points: sum(done), maxPoints: sum(tasks) } : {}),
-      }
+      const work = workByLab.value[lab.id]
+      const done = tasks.filter(({ id }) => work?.passed.includes(id))
+      const progress = summarizeWork(lab, work)
       const module = courseModules.find(({ id }) => id === lab.module)?.title
       const summary = [module, strings.list.minutes(lab.minutes), ...(graded ? [] : [strings.list.notGraded])].join(
         ', ',
@@ -54,7 +50,6 @@ export function useLabList() {
       const best = isLinked ? progress : bestProgress(progress, terminalProgress.value[lab.id])
       // The terminal reports only how many tasks pass, and it leads students through them in order.
       const passed = (best === progress ? done : tasks.slice(0, best.passed)).map(({ id }) => id)
-      const work = workByLab.value[lab.id]
       return { ...lab, progress: best, passed, editedAt: work?.isUntouched ? undefined : work?.editedAt, summary }
     }),
   )
@@ -81,7 +76,8 @@ export function useLabList() {
   }
 
   function downloadAll(): void {
-    download('peerlab-labs', Object.fromEntries(Object.entries(readAllWork()).map(([lab, { files }]) => [lab, files])))
+    const files = Object.entries(readAllWork()).map(([lab, work]) => [lab, allFiles(work)] as const)
+    statusText.value = download('peerlab-labs', Object.fromEntries(files))
   }
 
   return { workByLab, statusText, isSaved, rows, load, downloadAll }

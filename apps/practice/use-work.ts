@@ -1,6 +1,7 @@
 import { useEventListener } from '@vueuse/core'
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
-import { planParts } from '../../course/labs/parts.ts'
+import { planParts, type CompletedFile } from '../../course/labs/parts.ts'
+import { areConfirmed, findOutdated } from '../../course/labs/passes.ts'
 import { isReleasedStarter } from '../../course/labs/released-starters.ts'
 import type { Compiled } from '../../ui/labs/code/compile.ts'
 import { Compiler } from '../../ui/labs/code/compiler.ts'
@@ -10,7 +11,9 @@ import { workStore } from '../../ui/labs/code/work-store.ts'
 import { strings } from './strings.ts'
 import {
   addVersions,
+  allFiles,
   changedFiles,
+  digestOfWork,
   editFiles,
   haveSameText,
   mergeCounts,
@@ -25,7 +28,7 @@ const debounceMs = 180
 
 export type LabWork = ReturnType<typeof useWork>
 
-type Change = Partial<Pick<Work, 'files' | 'passed' | 'hints' | 'guesses'>>
+type Change = Partial<Pick<Work, 'files' | 'passed' | 'digests' | 'hints' | 'guesses'>>
 
 /**
  * A student's work in one lab. It's saved after every change, and follows what other tabs and the workspace's sync
@@ -50,20 +53,32 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   /** The latest code that compiled. */
   const code = shallowRef<LabCode>()
   /** Covers every file, so that an edit to any of them makes earlier results outdated. */
-  const source = computed(() => lab.files.map((name) => work.value.files[name]).join('\n'))
+  const source = computed(() => {
+    const { files, helpers = {} } = work.value
+    return [...lab.files.map((name) => files[name]), ...Object.values(helpers)].join('\n')
+  })
+  const digest = computed(() => digestOfWork(lab, work.value))
   let requestedSource = source.value
   let compiling = compile()
   let timer: ReturnType<typeof setTimeout> | undefined
 
   async function compile(): Promise<LabCode | undefined> {
     const compiledSource = source.value
-    const result = await compiler.compile(work.value.files)
+    const compiledDigest = digest.value
+    const result = await compiler.compile(allFiles(work.value))
     if (result === undefined) return undefined
     compiled.value = result
     const { scripts, debugScripts, faults } = result
     if (faults.length > 0) return undefined
-    if (code.value?.source !== compiledSource)
-      code.value = { lab: lab.id, scripts, debugScripts, class: lab.exports[0]!, source: compiledSource }
+    if (code.value?.source !== compiledSource || code.value.digest !== compiledDigest)
+      code.value = {
+        lab: lab.id,
+        scripts,
+        debugScripts,
+        class: lab.exports[0]!,
+        source: compiledSource,
+        digest: compiledDigest,
+      }
     return code.value
   }
 
@@ -85,12 +100,13 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
     timer = undefined
     const latest = applyEdits(readLatest(), changedFiles(saved.files, pending.files ?? {}))
     const passed = pending.passed ?? latest.passed
+    const digests = pending.digests ?? latest.digests
     const hints = mergeCounts(latest.hints, pending.hints ?? {})
     const guesses = pending.guesses ? { ...latest.guesses, ...pending.guesses } : latest.guesses
     // A student who edits the starter has seen the reset. A conflict's notice stays, since it can appear while they type.
     const syncNotice = pending.files !== undefined && latest.syncNotice === 'reset' ? undefined : latest.syncNotice
     pending = {}
-    isSaved.value = workStore.write(lab.id, update({ ...latest, passed, hints, guesses, syncNotice }))
+    isSaved.value = workStore.write(lab.id, update({ ...latest, passed, digests, hints, guesses, syncNotice }))
   }
 
   function applyEdits(latest: Work, edits: Files): Work {
@@ -172,6 +188,9 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
     notice,
     source,
     isStarter,
+    outdated: computed(() => findOutdated(lab, work.value, () => digest.value)),
+    /** False if a pass is outdated, or comes from a release that stored no digests. */
+    isConfirmed: computed(() => areConfirmed(lab, work.value, digest.value)),
     compiled,
     code,
     compileProblem: computed(() => compiled.value.faults.map(strings.checks.compileError)[0]),
@@ -191,9 +210,11 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
 }
 
 /** Returns the student's main file for a lab, if it passed every task. */
-function completedFile(id: string, course: readonly Lab[]): string | undefined {
+function completedFile(id: string, course: readonly Lab[]): CompletedFile | undefined {
   const lab = course.find((each) => each.id === id)
   const work = workStore.read(id)
   if (lab === undefined || work === undefined || work.isUntouched) return undefined
-  return lab.tasks.every((task) => work.passed.includes(task.id)) ? work.files[lab.files[0]!] : undefined
+  const text = work.files[lab.files[0]!]
+  if (text === undefined || !lab.tasks.every((task) => work.passed.includes(task.id))) return undefined
+  return { text, isConfirmed: areConfirmed(lab, work, digestOfWork(lab, work)) }
 }

@@ -21,6 +21,7 @@ export async function checkLab(
   exitOnSignals()
   resolveSession(options)
   const checker = LabChecker.open(out, resolveLab(lab, new ProgressFile()), options.lang)
+  if (lab === undefined) checker.noteChangedLabs()
   try {
     const onChange = (): void => out.line(drawScreen(screenOf(checker, out), out, plain))
     await checker.check({ signal: new AbortController().signal, isWatching: false, onChange })

@@ -27,7 +27,7 @@ export interface Screen {
   readonly labs: readonly (readonly [manifest: Manifest, progress: LabProgress])[]
   /** Each task's result, or undefined if it hasn't been checked yet. */
   readonly tasks: readonly (TaskResult | undefined)[]
-  /** Set if the file failed to load, in which case `tasks` holds the previous results. */
+  /** Set if the file failed to load, in which case `tasks` holds the earlier passes that aren't out of date. */
   readonly loadError?: string | undefined
   /** The console output, without trailing newlines. */
   readonly printed: string
@@ -42,7 +42,8 @@ export interface Screen {
 const maxOutputLines = 5
 
 export function screenOf(checker: LabChecker, out: Output): Screen {
-  const { manifest, language, notices, progress, passed, reference } = checker
+  const { manifest, language, notices, progress, outdated, reference } = checker
+  const passed = checker.passed.filter((id) => !outdated?.tasks.includes(id))
   const { report, loadError, typeErrors } = checker.state
   const tasks =
     report?.tasks.map((task) => translateFailure(task, manifest, language)) ??
@@ -134,9 +135,10 @@ function failureLines({ manifest, language = 'ts', hints }: Screen, task: TaskRe
   ]
 }
 
-function loadErrorLines({ manifest, language = 'ts' }: Screen, loadError: string, out: Output): string[] {
+function loadErrorLines({ manifest, language = 'ts', tasks }: Screen, loadError: string, out: Output): string[] {
+  const remark = tasks.some(Boolean) ? ' (the results above are from the last check)' : ''
   return [
-    `${out.bold('Fix next:')} ${mainFileOf(manifest, language)} failed to ${language === 'ts' ? 'load' : 'build'} (the results above are from the last check)`,
+    `${out.bold('Fix next:')} ${mainFileOf(manifest, language)} failed to ${language === 'ts' ? 'load' : 'build'}${remark}`,
     '',
     ...loadError.split('\n').map((line) => `  ${line}`),
     '',

@@ -1,12 +1,14 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { planParts } from '../../course/labs/parts.ts'
+import { areConfirmed } from '../../course/labs/passes.ts'
 import { readText } from '../../shared/read-text.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { blobId } from '../grading/lab/starter.ts'
 import { labLanguage } from './languages/lab-language.ts'
 import { isComplete } from './next-step.ts'
+import { currentDigest } from './outdated.ts'
 import { ProgressFile } from './progress.ts'
 import { isReleasedStarter } from '../../course/labs/released-starters.ts'
 
@@ -18,7 +20,8 @@ export function copyParts(manifest: Manifest, progress = new ProgressFile()): re
       const lab = readManifests().find((each) => each.id === id)
       if (lab === undefined || !isComplete(lab, progress.of(id)) || labLanguage(lab) !== 'ts') return undefined
       const work = readWork(lab, lab.files[0]!)
-      return work?.isStarter === false ? work.text : undefined
+      if (work?.isStarter !== false) return undefined
+      return { text: work.text, isConfirmed: areConfirmed(lab, progress.of(id), currentDigest(lab)) }
     },
   })
   for (const [file, text] of Object.entries(files)) writeFileSync(join(foldersOf(manifest.id).work, file), text)

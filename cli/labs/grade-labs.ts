@@ -64,7 +64,7 @@ export async function gradeLabs(
   const isOwnWork = folder === undefined && file === undefined && key === undefined
   const grader = new Grader(key === undefined ? {} : { key: readKey(key) })
   const publicGrader = key === undefined ? grader : new Grader()
-  const graders = { grader, publicGrader }
+  const graders = { grader, publicGrader, progress: isOwnWork ? new ProgressFile() : undefined }
 
   const gradeLab = async (manifest: Manifest): Promise<LabResult> => {
     const labFolder = folder ?? foldersOf(manifest.id).work
@@ -93,7 +93,6 @@ export async function gradeLabs(
       results.push(result)
       const { report, missing, recovery } = result
       if (report === undefined) continue
-      if (isOwnWork) new ProgressFile().record(report)
       if (hasScorecard) showFirstFailure(context, result)
       else if (isForTerminal) showReport(context, report, { isBrief: missing !== undefined || recovery !== undefined })
       else if (printsResults) showReport(context, sanitizeForLog(report))

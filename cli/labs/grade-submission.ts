@@ -1,6 +1,8 @@
 import { existsSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
+import { describeScoreSeed } from '../../course/labs/incident-seed.ts'
+import { unknownDigest } from '../../course/labs/passes.ts'
 import { fullLine } from '../../shared/safe-text.ts'
 import { challengeFor, challengeResult } from '../grading/challenge.ts'
 import type { Grader, Submission } from '../grading/grader.ts'
@@ -11,8 +13,12 @@ import { passedTasks, type LabReport } from '../grading/report.ts'
 import { chooseWork, type ChosenWork, type NoWork, type PublicTests } from '../grading/submission/choose-work.ts'
 import { diskFolder } from '../grading/submission/entries.ts'
 import { scanSubmission } from '../grading/submission/scan.ts'
+import { isInPlace } from '../grading/submission/shortlist.ts'
 import { tryRemoveFolder } from '../shared/remove-folder.ts'
+import { labLanguage } from './languages/lab-language.ts'
 import { translateFailure } from './languages/translate.ts'
+import { trackDigest } from './outdated.ts'
+import type { ProgressFile } from './progress.ts'
 import { atChallengeRevision } from '../grading/lab/revisions.ts'
 
 /** The instructor has to decide which code to grade. The message has no final period. */
@@ -22,6 +28,8 @@ export interface Graders {
   readonly grader: Grader
   /** Has no key. It chooses among candidates, so that the hidden tests only ever run on one of them. */
   readonly publicGrader: Grader
+  /** Set if students grade their own work. It records the results, and a lab's own files win over any copies. */
+  readonly progress?: ProgressFile | undefined
 }
 
 /**
@@ -36,9 +44,13 @@ export async function gradeSubmission(
 ): Promise<LabReport> {
   const { work, grade } = await findWork(graders, manifest, submission)
   const report = await grade()
-  return work.missing !== undefined || work.remarks.length === 0
-    ? report
-    : { ...report, languageNote: `Note: ${fullLine(work.remarks.join('; '))}.` }
+  if (work.missing !== undefined) return report
+  const isAnySeedAccepted = manifest.assignsSeed && submission.assignedSeeds === undefined
+  const notes = [
+    ...(isAnySeedAccepted && report.score > 0 ? [describeScoreSeed(work.candidate.main.textOrEmpty)] : []),
+    ...(work.remarks.length > 0 ? [`Note: ${fullLine(work.remarks.join('; '))}.`] : []),
+  ]
+  return notes.length === 0 ? report : { ...report, languageNote: notes.join(' ') }
 }
 
 /**
@@ -128,23 +140,42 @@ interface FoundWork {
 }
 
 async function findWork(
-  { grader, publicGrader }: Graders,
+  { grader, publicGrader, progress }: Graders,
   manifest: Manifest,
   submission: Submission,
 ): Promise<FoundWork> {
   const reports = new Map<readonly SourceFile[], LabReport>()
-  const work = await workIn(submission.folder, manifest, async (_, files) => {
+  const publicTests: PublicTests = async (_, files) => {
     reports.set(files, await gradeFiles(publicGrader, manifest, files, submission))
     return passedTasks(reports.get(files)!)
-  })
+  }
+  const readDigest = progress && trackDigest(submission.folder, manifest)
+  const work = await workIn(submission.folder, manifest, publicTests, progress !== undefined)
+  const digest = readDigest && isCheckedCode(work, manifest) ? readDigest() : unknownDigest
   // Without a key, the public tests that chose among the candidates are already the winner's grade.
   const tested = grader === publicGrader && work.missing === undefined ? reports.get(work.candidate.files) : undefined
-  return { work, grade: async () => tested ?? (await gradeWork(grader, manifest, work, submission)) }
+  async function grade(): Promise<LabReport> {
+    const report = tested ?? (await gradeWork(grader, manifest, work, submission))
+    progress?.record(manifest.id, passedTasks(report), digest)
+    return report
+  }
+  return { work, grade }
 }
 
-async function workIn(folder: string, manifest: Manifest, publicTests: PublicTests): Promise<ChosenWork | NoWork> {
+/** Whether this is the code that `lab check` would run. */
+function isCheckedCode(work: ChosenWork | NoWork, manifest: Manifest): boolean {
+  const candidate = work.missing === undefined ? work.candidate : work.starter
+  return candidate?.language === labLanguage(manifest) && isInPlace(candidate, manifest)
+}
+
+async function workIn(
+  folder: string,
+  manifest: Manifest,
+  publicTests: PublicTests,
+  prefersInPlace = false,
+): Promise<ChosenWork | NoWork> {
   if (!existsSync(folder)) return { missing: 'absent', reason: `${basename(folder)} doesn't exist` }
-  return chooseWork(await scanSubmission(diskFolder(folder)), manifest, publicTests)
+  return chooseWork(await scanSubmission(diskFolder(folder)), manifest, publicTests, { prefersInPlace })
 }
 
 async function gradeWork(

@@ -1,22 +1,24 @@
 import type { SearchProgress } from '@peerlab/engine/judging'
 import { headlineText } from '../../course/failures/headline.ts'
+import { addDigests, unknownDigest, type Outdated } from '../../course/labs/passes.ts'
 import { compileRule, timeoutRule } from '../../stage/protocol/lab-board.ts'
 import type { CheckResult } from '../../stage/protocol/lab-reporter.ts'
 import type { ReferenceResult } from '../grading/grader-messages.ts'
 import { Grader } from '../grading/grader.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
-import type { Manifest } from '../grading/lab/manifest.ts'
+import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { saveStarters } from '../grading/lab/starter.ts'
 import type { Language } from '../grading/languages/language.ts'
 import { describeFailure, passedTasks, type LabReport, type TaskVerdict } from '../grading/report.ts'
 import type { Output } from '../shared/output.ts'
 import { checkTypes } from './check-types.ts'
 import { copyParts } from './copy-parts.ts'
-import { seedNotice } from './dashboard/student-seed.ts'
+import { seedNotice, seedOfScore } from './dashboard/student-seed.ts'
 import { compileWork } from './languages/compile-work.ts'
 import { languageNotice } from './languages/lab-language.ts'
 import { useLanguage } from './languages/use-language.ts'
-import { fileToEdit, passesCore } from './next-step.ts'
+import { changedLabLines, fileToEdit, findChangedLabs, passesCore } from './next-step.ts'
+import { outdatedPasses, trackDigest } from './outdated.ts'
 import { ProgressFile } from './progress.ts'
 import { reportProgress } from './room.ts'
 import { withFuzzer } from '../grading/lab/with-fuzzer.ts'
@@ -70,6 +72,7 @@ export class LabChecker {
   reference: ReferenceResult | undefined
   /** Available in `lab watch`, once the core tasks have passed. */
   hasFuzzer: boolean | undefined
+  #changedLabs: readonly Manifest[] = []
   readonly #out: Output
   readonly #grader = new Grader()
   /** Runs checks and searches one at a time, so that a canceled one finishes before the next one starts. */
@@ -91,7 +94,27 @@ export class LabChecker {
   }
 
   get notices(): readonly string[] {
-    return [...this.#setupNotices, ...seedNotice(this.manifest)]
+    const { manifest, progress } = this
+    return [
+      ...this.#setupNotices,
+      ...seedOfScore(manifest, progress.of(manifest.id)),
+      ...seedNotice(manifest),
+      ...changedLabLines(this.#changedLabs, progress),
+    ]
+  }
+
+  /** Adds a notice about the other labs that have changed, since a student who named no lab may have meant one. */
+  noteChangedLabs(): void {
+    this.#changedLabs = findChangedLabs(readManifests(), this.progress).filter(({ id }) => id !== this.manifest.id)
+  }
+
+  /** The tasks in {@link passed} that have a result only for other code, because the check hasn't reached them. */
+  get outdated(): Outdated | undefined {
+    const { verdicts, report } = this.state
+    if (report !== undefined) return undefined
+    const { passed, digests } = this.progress.of(this.manifest.id)
+    const waiting = passed.filter((id) => !verdicts.some(({ task }) => task === id))
+    return outdatedPasses(this.manifest, { passed: waiting, digests })
   }
 
   /** The passing tasks. A task keeps its previous result until the check in progress reaches it. */
@@ -173,6 +196,8 @@ export class LabChecker {
         ? checkTypes(folder, manifest.files, AbortSignal.any([signal, typeCheck.signal]))
         : await compileWork(manifest, language, { signal, onSlowStep })
     const { passed } = this
+    const readDigest = trackDigest(folder, manifest, language)
+    let digest: string | undefined
     const grading = this.#grader.grade(manifest, {
       folder,
       language,
@@ -181,7 +206,10 @@ export class LabChecker {
       stopOnSandboxLoss: true,
       diagrams: isWatching,
       signal,
-      onVerdict: (verdict) => update({ verdicts: [...this.state.verdicts, verdict] }),
+      onVerdict: (verdict) => {
+        digest ??= readDigest()
+        update({ verdicts: [...this.state.verdicts, verdict] })
+      },
     })
     const hasLoaded = (): boolean => this.state.verdicts.length > 0
     if (onResult === undefined)
@@ -195,6 +223,7 @@ export class LabChecker {
       this.progress.update(manifest.id, (before) => ({
         ...before,
         passed: signal.aborted ? this.passed : passedTasks(report),
+        digests: addDigests(before, passedTasks(report), digest ?? unknownDigest),
       }))
     if (signal.aborted) return
     onResult?.(withError(this.#toResult(report), report))

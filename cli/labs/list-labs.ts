@@ -4,7 +4,9 @@ import { messageBoard } from '../../course/labs/message-board.ts'
 import { workspaceRoot } from '../shared/project.ts'
 import type { Context } from '../shared/context.ts'
 import { readManifests } from '../grading/lab/manifest.ts'
-import { describeNextStep, describeProgress, isComplete } from './next-step.ts'
+import { seedOfScore } from './dashboard/student-seed.ts'
+import { changedLabLines, describeNextStep, describeProgress, describeScore, isComplete } from './next-step.ts'
+import { outdatedPasses } from './outdated.ts'
 import { describeLanguages } from './languages/lab-language.ts'
 import { ProgressFile } from './progress.ts'
 import { describeStanding } from './show-status.ts'
@@ -21,22 +23,20 @@ export function listLabs({ out, plain }: Context): void {
     out.isTerminal ? wrap(text, Math.max(20, out.columns - indent.length)).join(`\n${indent}`) : text
   for (const manifest of manifests) {
     const labProgress = progress.bestOf(manifest.id)
-    const symbol = statusSymbol(
-      { status: isComplete(manifest, labProgress) ? 'passed' : 'missing' },
-      out,
-      plain,
-    ).replace('missing:', 'open:')
+    const passes = isComplete(manifest, labProgress) && outdatedPasses(manifest, labProgress) === undefined
+    const symbol = statusSymbol({ status: passes ? 'passed' : 'missing' }, out, plain).replace('missing:', 'open:')
     const { id, title, minutes, tasks } = manifest
     const isChallenge = manifest.challengeOf !== undefined
     const hasStretch = !isChallenge && tasks.some(({ tier }) => tier === 'stretch')
     const time = hasStretch ? `${minutes} minutes for the core tasks` : `${minutes} minutes`
-    const where = labProgress.isFromBrowser ? ' (in the browser)' : ''
+    const where = labProgress.isFromBrowser ? ' (at the last check in the browser)' : ''
     const details = `${isChallenge || manifest.optional ? 'optional, ' : ''}${time}${describeLanguages(manifest)}`
     out.line(`${symbol} ${out.bold(id.padEnd(width))}  ${fit(title)}`)
     out.line(indent + out.dim(fit(`${describeProgress(manifest, labProgress)}${where}; ${details}`)))
+    for (const line of seedOfScore(manifest, labProgress)) out.line(indent + out.dim(fit(line)))
     const saved = progress.saved(id)
     if (saved.passed.length > labProgress.passed.length)
-      out.line(indent + out.dim(`Back at the starter. Last saved result: ${describeProgress(manifest, saved)}`))
+      out.line(indent + out.dim(`Back at the starter. Last saved result: ${describeScore(manifest, saved)}`))
   }
   const readme = `${messageBoard.dir}/README.md`
   if (existsSync(join(workspaceRoot, readme))) {
@@ -46,5 +46,6 @@ export function listLabs({ out, plain }: Context): void {
   }
   out.line()
   out.line(describeStanding(manifests, progress))
+  for (const line of changedLabLines(manifests, progress)) out.line(line)
   out.line(describeNextStep(manifests, progress))
 }

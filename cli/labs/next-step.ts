@@ -2,11 +2,14 @@ import { existsSync, statSync } from 'node:fs'
 import { relative } from 'node:path'
 import { describeMedal, medalOf } from '../../course/labs/challenges.ts'
 import { liveCommand } from '../../course/labs/live-command.ts'
+import { describeOutdated } from '../../course/labs/passes.ts'
 import { isUntouchedLab } from '../../course/labs/untouched.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import { isExtra, maxPoints, type Manifest, type ManifestTask } from '../grading/lab/manifest.ts'
+import { formatNames } from '../shared/format-names.ts'
 import { isInstalled, workspaceRoot } from '../shared/project.ts'
 import { labLanguage, mainFilePath } from './languages/lab-language.ts'
+import { outdatedPasses } from './outdated.ts'
 import type { LabProgress, ProgressFile } from './progress.ts'
 
 const warmUp = '00-hello'
@@ -83,8 +86,29 @@ export function describeEnd(manifests: readonly Manifest[]): string {
   return isInstalled ? `${state} To add the other installed labs, run: npx peerlab init` : state
 }
 
-/** Returns a summary such as `7 of 10 tasks, 60 of 100 points`. */
-export function describeProgress(manifest: Manifest, { passed }: LabProgress): string {
+/** Returns the labs whose core tasks have passed, but on code that has changed since. */
+export function findChangedLabs(manifests: readonly Manifest[], progress: ProgressFile): Manifest[] {
+  return labsInWorkspace(manifests).filter((lab) => {
+    const passes = progress.of(lab.id)
+    return passesCore(lab, passes.passed) && outdatedPasses(lab, passes)?.reason === 'changed'
+  })
+}
+
+/** Returns a line that names the labs from {@link findChangedLabs} and offers a check, or no line if there are none. */
+export function changedLabLines(manifests: readonly Manifest[], progress: ProgressFile): string[] {
+  const ids = findChangedLabs(manifests, progress).map(({ id }) => id)
+  if (ids.length === 0) return []
+  return [`Changed since the last check: ${formatNames(ids)}. Run: npx peerlab lab check ${ids[0]}`]
+}
+
+/** Returns a summary such as `7 of 10 tasks, 60 of 100 points`, with a remark if it's out of date. */
+export function describeProgress(manifest: Manifest, progress: LabProgress): string {
+  const score = describeScore(manifest, progress)
+  const outdated = outdatedPasses(manifest, progress)
+  return outdated === undefined ? score : `${score} earlier (${describeOutdated(outdated.reason)})`
+}
+
+export function describeScore(manifest: Manifest, { passed }: LabProgress): string {
   if (manifest.challengeOf !== undefined) return describeMedal(medalOf(passed))
   const done = manifest.tasks.filter(({ id }) => passed.includes(id))
   const tasks = `${done.length} of ${manifest.tasks.length} ${manifest.tasks.length === 1 ? 'task' : 'tasks'}`

@@ -3,16 +3,13 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { writeAtomically } from '../../shared/write-atomically.ts'
 import { readPassedInBrowser } from '../../course/labs/browser-progress.ts'
-import { medals } from '../../course/labs/challenges.ts'
+import { addDigests, readDigests, type Passes } from '../../course/labs/passes.ts'
 import { isUntouchedLab } from '../../course/labs/untouched.ts'
-import { passedTasks, type LabReport } from '../grading/report.ts'
 import { workspaceRoot } from '../shared/project.ts'
 import { readText } from '../../shared/read-text.ts'
 import { replacePath } from '../../shared/replace-path.ts'
 
-export interface LabProgress {
-  /** The tasks that passed in the most recent check. */
-  readonly passed: readonly string[]
+export interface LabProgress extends Passes {
   /** True if `passed` is about the code on the practice site. */
   readonly isFromBrowser?: boolean
   /** The number of hints revealed for each task. */
@@ -41,10 +38,13 @@ const emptyProgress: LabProgress = { passed: [], hints: {} }
 /** Unknown fields are kept, since a newer release may need them. */
 const progressSchema = v.record(
   v.string(),
-  v.looseObject({
-    passed: v.optional(v.array(v.string()), []),
-    hints: v.optional(v.record(v.string(), v.number()), {}),
-  }),
+  v.pipe(
+    v.looseObject({
+      passed: v.optional(v.array(v.string()), []),
+      hints: v.optional(v.record(v.string(), v.number()), {}),
+    }),
+    v.transform((lab) => ({ ...lab, digests: readDigests(lab.passed, lab['digests']) })),
+  ),
 )
 
 /** Stores a student's progress in a JSON file. It's only a convenience, and grades never depend on it. */
@@ -62,7 +62,7 @@ export class ProgressFile {
     const stored = this.#read()[lab] ?? emptyProgress
     if (stored.passed.length === 0 || !isUntouchedLab(this.#workspace, lab)) return stored
     // If the student has worked on the lab, their code may come back from a stash or a branch, so we keep its results.
-    if (stored.usedAt === undefined) this.#trySavePassed(lab, [])
+    if (stored.usedAt === undefined) this.amend(lab, (before) => ({ ...before, passed: [] }))
     return { ...stored, passed: [] }
   }
 
@@ -76,7 +76,7 @@ export class ProgressFile {
   bestOf(lab: string): LabProgress {
     const own = this.of(lab)
     const passed = readPassedInBrowser(this.#workspace)[lab] ?? []
-    return passed.length > own.passed.length ? { ...own, passed, isFromBrowser: true } : own
+    return passed.length > own.passed.length ? { ...own, passed, digests: undefined, isFromBrowser: true } : own
   }
 
   /** The ID of the most recently used lab. */
@@ -90,17 +90,15 @@ export class ProgressFile {
     this.#write(lab, { ...change(this.saved(lab)), usedAt: new Date().toISOString() })
   }
 
-  /** Saves a grade and its medal, without making the lab the most recently used one. */
-  record(report: Pick<LabReport, 'lab' | 'tasks' | 'challenge'>): void {
-    const { lab, challenge } = report
-    this.#trySavePassed(lab, passedTasks(report))
-    if (challenge)
-      this.#trySavePassed(challenge.lab, medals.slice(0, medals.findIndex((medal) => medal === challenge.medal) + 1))
+  /** Saves the tasks that pass on the code with this digest, without making the lab the most recently used one. */
+  record(lab: string, passed: readonly string[], digest: string): void {
+    this.amend(lab, (before) => ({ ...before, passed, digests: addDigests(before, passed, digest) }))
   }
 
-  #trySavePassed(lab: string, passed: readonly string[]): void {
+  /** Like {@link update}, but leaves the most recently used lab as it is, and never throws. */
+  amend(lab: string, change: (before: LabProgress) => LabProgress): void {
     try {
-      this.#write(lab, { ...emptyProgress, ...this.#read()[lab], passed })
+      this.#write(lab, change(this.#read()[lab] ?? emptyProgress))
     } catch {
       // A read-only workspace still gets its grade and its list of labs.
     }

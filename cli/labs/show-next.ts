@@ -1,6 +1,14 @@
 import type { Context } from '../shared/context.ts'
 import { readManifests } from '../grading/lab/manifest.ts'
-import { describeEnd, fileToEdit, labsInWorkspace, labToContinue, nextTask, describeProgress } from './next-step.ts'
+import {
+  changedLabLines,
+  describeEnd,
+  fileToEdit,
+  labsInWorkspace,
+  labToContinue,
+  nextTask,
+  describeProgress,
+} from './next-step.ts'
 import { languageNotice, readmeToRead } from './languages/lab-language.ts'
 import { useLanguage } from './languages/use-language.ts'
 import { ProgressFile } from './progress.ts'
@@ -10,6 +18,8 @@ export function showNext({ out }: Context): void {
   const progress = new ProgressFile()
   const manifests = readManifests()
   const manifest = labToContinue(manifests, progress)
+  const others = manifests.filter((lab) => lab !== manifest)
+  for (const line of changedLabLines(others, progress)) out.line(line)
   if (manifest === undefined) {
     out.line(describeEnd(manifests))
     const runnable = labsInWorkspace(manifests).filter(({ graded, choosesRuns }) => graded && !choosesRuns)

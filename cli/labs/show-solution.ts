@@ -9,7 +9,7 @@ import { ExecutionError } from '../shared/failure.ts'
 import { requireLab } from './resolve-lab.ts'
 import type { Output } from '../shared/output.ts'
 import { labLanguage, mainFilePath, parseLanguage } from './languages/lab-language.ts'
-import { isComplete, describeProgress } from './next-step.ts'
+import { isComplete, describeScore } from './next-step.ts'
 import { ProgressFile } from './progress.ts'
 import { solutionText } from './starter/solution-text.ts'
 import { besideReference } from './watch/finished.ts'
@@ -26,7 +26,7 @@ export function showSolution({ out, err }: Context, lab: string, beside: boolean
   else out.line(projectSolution(manifest, language, beside ? out.columns : undefined))
   if (isComplete(manifest, labProgress)) return
   err.line(
-    `You've completed ${describeProgress(manifest, labProgress)}. For a hint instead of the answer, run: npx peerlab lab hint ${manifest.id}`,
+    `You've completed ${describeScore(manifest, labProgress)}. For a hint instead of the answer, run: npx peerlab lab hint ${manifest.id}`,
   )
 }
 

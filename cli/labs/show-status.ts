@@ -5,6 +5,7 @@ import { isExtra, readManifests, type Manifest } from '../grading/lab/manifest.t
 import type { Context } from '../shared/context.ts'
 import { workspaceRoot } from '../shared/project.ts'
 import {
+  changedLabLines,
   describeEnd,
   describeProgress,
   editedAtMs,
@@ -39,6 +40,10 @@ export function showStatus({ out }: Context): boolean {
   const lines = spaced([
     [out.bold(`Peerlab: ${summarize(manifests, progress)}`)],
     wrap(position ?? describeEnd(manifests), out.columns),
+    changedLabLines(
+      manifests.filter(({ id }) => id !== lab?.id),
+      progress,
+    ),
     lab ? commands : [],
     ['Run "npx peerlab --help" to see all commands.'],
   ])

@@ -36,6 +36,7 @@ export async function watchLab(
   try {
     while (manifest !== undefined) {
       const checker = LabChecker.open(context.out, manifest, lang)
+      if (lab === undefined) checker.noteChangedLabs()
       lang = undefined // The choice is remembered, and the next lab may not support it.
       watch = new LabWatch(context, checker, openPage)
       manifest = await watch.run().finally(() => checker.close())

@@ -2,10 +2,12 @@ import inspector from 'node:inspector'
 import { basename, dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { SearchRun } from '@peerlab/engine/judging'
+import { addDigests } from '../../course/labs/passes.ts'
 import { Grader } from '../grading/grader.ts'
 import { readManifestsFor, type Manifest } from '../grading/lab/manifest.ts'
 import { withFuzzer } from '../grading/lab/with-fuzzer.ts'
-import { ProgressFile } from '../labs/progress.ts'
+import { trackDigest } from '../labs/outdated.ts'
+import { ProgressFile, type LabProgress } from '../labs/progress.ts'
 import { workspaceRoot } from '../shared/project.ts'
 import { replayForDebugger } from './debugger-replay.ts'
 import type { Lab } from './index.js'
@@ -51,8 +53,9 @@ async function checkTask(work: LabWork, task: string, passed: Set<string>): Prom
   const { manifest } = work
   const terminal = inject('peerlabTerminal')
   const meta = terminal && TestRunner.getCurrentTest()?.meta
+  const readDigest = trackDigest(work.folder, manifest)
   const { verdict, printed, frames } = await testTask(work, task)
-  recordResult(manifest, task, verdict === undefined)
+  recordResult(manifest, task, verdict === undefined, readDigest())
   if (verdict === undefined) {
     const success = successMessage(manifest, [...passed.add(task)])
     if (meta && success) meta.peerlabSuccess = success
@@ -88,10 +91,16 @@ function manifestOf(testFile: string): Manifest {
 }
 
 /** Lets `lab hint`, `lab next`, and `lab list` follow a student who only uses Vitest. */
-function recordResult({ id: lab, tasks }: Manifest, task: string, hasPassed: boolean): void {
+function recordResult({ id: lab, tasks }: Manifest, task: string, hasPassed: boolean, digest: string): void {
   const progress = new ProgressFile()
-  const before = progress.of(lab).passed
-  if (before.includes(task) === hasPassed) return
-  const passed = tasks.map(({ id }) => id).filter((id) => (id === task ? hasPassed : before.includes(id)))
-  progress.update(lab, (saved) => ({ ...saved, passed }))
+  const before = progress.of(lab)
+  const passed = tasks.map(({ id }) => id).filter((id) => (id === task ? hasPassed : before.passed.includes(id)))
+  const change = (saved: LabProgress): LabProgress => ({
+    ...saved,
+    passed,
+    digests: addDigests(saved, hasPassed ? [task] : [], digest),
+  })
+  if (before.passed.includes(task) !== hasPassed) progress.update(lab, change)
+  // A run of every lab mustn't change which one the student last worked on.
+  else if (hasPassed && before.digests?.[task] !== digest) progress.amend(lab, change)
 }

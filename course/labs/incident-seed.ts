@@ -18,3 +18,10 @@ export function findSeed(sources: readonly string[]): number | undefined {
   const values = Array.from(code.matchAll(/\bseed['"]?\s*:([^,}\n]*)/g), ([, value]) => value!.trim())
   return values.length === 1 && /^\d[\d_]*$/.test(values[0]!) ? Number(values[0]!.replaceAll('_', '')) : undefined
 }
+
+/** Goes beside the score of a lab with `assignsSeed`, because the same file earns nothing on another seed. */
+export function describeScoreSeed(mainFile: string): string {
+  const seed = findSeed([mainFile])
+  const name = seed === undefined ? 'the seed in diagnosis()' : `seed ${seed}`
+  return `This score is for ${name}. A class may require the seed that it assigned to you.`
+}

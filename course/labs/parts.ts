@@ -4,8 +4,14 @@ import type { Manifest } from './manifest.ts'
 export interface PartSources {
   /** Whether one of the later lab's files still has its starter text. */
   isStarter(file: string): boolean
-  /** Returns the student's main TypeScript file for a lab, if it passed every task. */
-  completedFile(lab: string): string | undefined
+  /** Returns the student's main TypeScript file for a lab, if they've passed every task. */
+  completedFile(lab: string): CompletedFile | undefined
+}
+
+export interface CompletedFile {
+  readonly text: string
+  /** Whether the tasks passed on this very code. */
+  readonly isConfirmed: boolean
 }
 
 export interface PartsPlan {
@@ -20,10 +26,13 @@ export function planParts({ parts = {} }: Pick<Manifest, 'parts'>, sources: Part
   const files: Record<string, string> = {}
   const notices: string[] = []
   for (const [file, lab] of Object.entries(parts)) {
-    const text = sources.isStarter(file) ? sources.completedFile(lab) : undefined
-    if (text === undefined) continue
+    const completed = sources.isStarter(file) ? sources.completedFile(lab) : undefined
+    if (completed === undefined) continue
+    const { text, isConfirmed } = completed
     if (/\b(?:from|import)\s*['"]\./.test(text)) {
       notices.push(`Your ${lab} code imports other files, so it wasn't copied. To use it, merge them into ${file}.`)
+    } else if (!isConfirmed) {
+      notices.push(`Your ${lab} code needs another check before it can be copied to ${file}.`)
     } else {
       files[file] = text
       notices.push(`Copied your ${lab} code to ${file}.`)

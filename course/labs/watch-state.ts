@@ -1,11 +1,13 @@
 /** What `peerlab lab watch` tells the page that it opens. */
 import type { FailureDiagram } from '@peerlab/engine/judging'
+import type { Outdated } from './passes.ts'
 
 export interface WatchState {
   readonly lab: string
   /** Undefined once every task passes. */
   readonly task: string | undefined
   readonly passed: readonly string[]
+  readonly outdated?: Outdated | undefined
   /** Changes with each check, which makes the page fetch the code again. */
   readonly checkCount: number
   readonly failure?: WatchFailure | undefined

@@ -28,6 +28,7 @@ const writeSchema = v.object({
   work: v.object({
     files: v.record(v.string(), v.string()),
     passed: v.array(v.string()),
+    digests: v.optional(v.record(v.string(), v.string())),
     hints: v.record(v.string(), v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     guesses: v.optional(v.record(v.string(), v.pipe(v.number(), v.finite()))),
   }),

@@ -1,30 +1,20 @@
 /** Summarizes lab progress for the course overview by combining the `peerlab lab` progress file with the manifests. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { digestOfDirectory } from '../../course/labs/lab-directory.ts'
+import type { Manifest } from '../../course/labs/manifest.ts'
+import { readDigests, type Passes } from '../../course/labs/passes.ts'
+import { summarizeProgress, type LabProgress } from '../../course/labs/progress-summary.ts'
 import { isUntouchedLab } from '../../course/labs/untouched.ts'
 import { readText } from '../../shared/read-text.ts'
 
-/** The student's progress in one lab. */
-export interface LabProgress {
-  /** The number of tasks that passed the most recent check. */
-  readonly passed: number
-  readonly tasks: number
-  /** Present only for graded labs. */
-  readonly points?: number
-  readonly maxPoints?: number
-}
+export type { LabProgress }
 
 export interface WorkspaceProgress {
   /** False if the progress file exists but is corrupt. */
   readonly isReadable: boolean
   /** Keyed by lab ID. */
   readonly labs: { readonly [lab: string]: LabProgress }
-}
-
-/** The manifest fields that this module needs. */
-interface Manifest {
-  readonly graded: boolean
-  readonly tasks: readonly { readonly id: string; readonly points: number }[]
 }
 
 /** Returns the path of the file where `peerlab lab` records passing tasks. */
@@ -37,28 +27,28 @@ export function progressFileIn(workspace: string): string {
  * file means that nothing has passed, a corrupt one sets `isReadable` to false, and an invalid manifest is skipped.
  */
 export function readLabProgress(workspace: string): WorkspaceProgress {
-  const passed = passedTasksIn(progressFileIn(workspace))
-  if (passed === undefined) return { isReadable: false, labs: {} }
-  const labs = manifestsIn(join(workspace, 'labs')).map(
-    ([id, manifest]) => [id, summarize(manifest, isUntouchedLab(workspace, id) ? new Set() : passed(id))] as const,
-  )
+  const passesOf = passesIn(progressFileIn(workspace))
+  if (passesOf === undefined) return { isReadable: false, labs: {} }
+  const labs = manifestsIn(join(workspace, 'labs')).map(([id, manifest]) => {
+    const passes = isUntouchedLab(workspace, id) ? { passed: [] } : passesOf(id)
+    return [
+      id,
+      summarizeProgress(manifest, passes, () => digestOfDirectory(join(workspace, 'labs', id), manifest)),
+    ] as const
+  })
   return { isReadable: true, labs: Object.fromEntries(labs) }
 }
 
-function summarize({ graded, tasks }: Manifest, passed: ReadonlySet<unknown>): LabProgress {
-  const done = tasks.filter(({ id }) => passed.has(id))
-  const sum = (subset: Manifest['tasks']): number => subset.reduce((total, { points }) => total + points, 0)
-  return { passed: done.length, tasks: tasks.length, ...(graded ? { points: sum(done), maxPoints: sum(tasks) } : {}) }
-}
-
 /** Returns undefined if the file exists but is corrupt. */
-function passedTasksIn(file: string): ((lab: string) => ReadonlySet<unknown>) | undefined {
-  if (!existsSync(file)) return () => new Set()
+function passesIn(file: string): ((lab: string) => Passes) | undefined {
+  if (!existsSync(file)) return () => ({ passed: [] })
   const progress = readJson(file)
   if (!isRecord(progress)) return undefined
   return (lab) => {
     const entry = progress[lab]
-    return new Set(isRecord(entry) && Array.isArray(entry['passed']) ? (entry['passed'] as unknown[]) : [])
+    if (!isRecord(entry) || !Array.isArray(entry['passed'])) return { passed: [] }
+    const passed = entry['passed'].filter((task) => typeof task === 'string')
+    return { passed, digests: readDigests(passed, entry['digests']) }
   }
 }
 

@@ -17,12 +17,12 @@ export function watchWorkspace(workspace: string, room: Room): () => void {
   const lastStates = new Map<string, string>()
   const files = new FileChangeDetector()
   const poll = contain('check the labs for changes', () => {
-    const current = [
-      [progressEntry, files.fingerprint([progressFileIn(workspace)]), undefined] as const,
-      ...labsIn(workspace).map(
-        (lab) => [labEntry(lab), files.fingerprint(filesIn(join(workspace, 'labs', lab))), lab] as const,
-      ),
-    ]
+    const labs = labsIn(workspace).map(
+      (lab) => [labEntry(lab), files.fingerprint(filesIn(join(workspace, 'labs', lab))), lab] as const,
+    )
+    // An edit makes a lab's passes outdated.
+    const progress = [files.fingerprint([progressFileIn(workspace)]), ...labs.map(([, state]) => state)].join()
+    const current = [[progressEntry, progress, undefined] as const, ...labs]
     for (const [name, state, lab] of current) {
       if (lastStates.get(name) === state) continue
       lastStates.set(name, state)

@@ -1,4 +1,5 @@
 /** How the practice site reads and writes the labs of the workspace that serves it. */
+import type { Passes } from '../../course/labs/passes.ts'
 
 export const workspacePaths = {
   identity: '/lab-workspace',
@@ -23,10 +24,9 @@ export interface WorkspaceIdentity {
 }
 
 /** The part of a student's work that the browser and the terminal share. */
-export interface SharedWork {
+export interface SharedWork extends Passes {
   /** The text of each file, with LF line endings. */
   readonly files: { readonly [name: string]: string }
-  readonly passed: readonly string[]
   readonly hints: { readonly [task: string]: number }
   readonly guesses?: { readonly [prediction: string]: number } | undefined
 }
@@ -37,6 +37,8 @@ export type LabSnapshot =
       readonly revision: string
       /** Leaves out any file that's missing. */
       readonly work: SharedWork
+      /** The files that the student has added and imported. The page runs and downloads them, but never edits them. */
+      readonly helpers?: SharedWork['files']
       /** The files that are neither UTF-8 nor UTF-16, so their text is a guess. */
       readonly legacyEncoded?: readonly string[]
     }

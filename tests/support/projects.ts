@@ -68,7 +68,7 @@ const rootPattern = root.replaceAll('\\', '/').replace(/[^\w/]/g, '.')
 const loadedByNode = [
   new RegExp(`${rootPattern}/(?!apps/|slides/|ui/|tests/).*\\.ts$`),
   /\/slides\/modules\.ts$/,
-  /\/(?:guard-[\w-]+|temp-dir)\.ts$/,
+  /\/(?:guard-[\w-]+|temp-dir|cli\/support\/workspace)\.ts$/,
 ]
 
 /** Lets tests mock what only Slidev or a site's build provides: virtual modules, and `import.meta.hot` as `viteHot`. */

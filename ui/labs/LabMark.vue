@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { LabProgress } from '../../stage/labs/lab-progress.ts'
+import { describeOutdated } from '../../course/labs/passes.ts'
 import { strings } from './strings.ts'
 import { describeMedal, medalOf, medals } from '../../course/labs/challenges.ts'
 
@@ -24,13 +25,15 @@ const statusText = computed(() => {
 </script>
 
 <template>
-  <span class="lab-mark">
+  <span class="lab-mark" :class="{ 'is-outdated': progress?.outdated }">
     <svg v-if="progress" class="lab-bar" viewBox="0 0 100 16" aria-hidden="true">
       <rect class="lab-track" x="1" y="1" width="98" height="14" rx="7" />
       <rect v-if="share > 0" class="lab-share" x="0" y="0" :width="Math.max(16, 100 * share)" height="16" rx="8" />
     </svg>
     <svg v-else viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="7" /></svg>
-    <span>{{ statusText }}</span>
+    <span
+      >{{ statusText }}<small v-if="progress?.outdated">{{ ` ${describeOutdated(progress.outdated)}` }}</small></span
+    >
   </span>
 </template>
 
@@ -63,6 +66,17 @@ const statusText = computed(() => {
 .lab-mark .lab-share {
   fill: var(--tone-good);
   stroke: none;
+}
+
+.is-outdated .lab-share {
+  fill: var(--idle);
+}
+
+small {
+  display: block;
+  color: var(--soft);
+  font-size: inherit;
+  font-weight: 400;
 }
 
 .lab-mark circle {

@@ -1,4 +1,5 @@
 import { computed, ref, shallowRef, watch, type Ref } from 'vue'
+import { addDigests, unknownDigest } from '../../../course/labs/passes.ts'
 import { compileRule, timeoutRule, type FailingTask } from '../../../stage/protocol/lab-board.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
 import { sendBrowserProgress } from '../../../ui/labs/terminal-labs.ts'
@@ -8,7 +9,7 @@ import type { Step } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
 import type { LabWork } from '../use-work.ts'
 import { syncStatus } from '../workspace/connect.ts'
-import { useChecks } from './use-checks.ts'
+import { useChecks, type Checks } from './use-checks.ts'
 
 export type TaskCheck = ReturnType<typeof useTaskCheck>
 
@@ -16,10 +17,11 @@ export type TaskCheck = ReturnType<typeof useTaskCheck>
 export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWork) {
   const { work, source, compileProblem, change, codeNow } = labWork
   const everPassed = new Set(work.value.passed)
-  const checks = useChecks((task, hasPassed) => {
+  const checks: Checks = useChecks((task, hasPassed) => {
     if (hasPassed) everPassed.add(task)
     const others = work.value.passed.filter((id) => id !== task)
-    change({ passed: hasPassed ? [...others, task] : others })
+    const digests = addDigests(work.value, hasPassed ? [task] : [], checkedCode.value?.digest ?? unknownDigest)
+    change({ passed: hasPassed ? [...others, task] : others, digests })
   })
   const { verdicts, failed, errorMessage, isRunning, checkedCode } = checks
   const tasksSoFar = computed(() => lab.tasks.slice(0, step.value + 1).map(({ id }) => id))

@@ -3,6 +3,7 @@
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
+import { allFiles } from '../../../ui/labs/code/work.ts'
 import FilePicker from '../FilePicker.vue'
 import { download } from '../files.ts'
 import LabTabs from '../LabTabs.vue'
@@ -26,7 +27,7 @@ const { lab, labWork, task } = defineProps<{
 const { work, isSaved, notice, isStarter, compiled, change, replace, undo, deleteVersion } = labWork
 const file = ref(lab.files[0]!)
 const editor = useTemplateRef('editor')
-const loadError = ref('')
+const fileError = ref('')
 const savedText = computed(() => describeLocation(work.value.files, syncStatus(lab.id), isSaved.value))
 
 async function openTask(): Promise<void> {
@@ -40,9 +41,13 @@ async function openTask(): Promise<void> {
 watch(() => task, openTask, { immediate: true })
 
 function load(files: Files): void {
-  loadError.value = ''
+  fileError.value = ''
   replace(files)
   void openTask()
+}
+
+function downloadFiles(name: string, files: Files): void {
+  fileError.value = download(name, { [lab.id]: allFiles({ ...work.value, files }) })
 }
 
 function onChange(text: string): void {
@@ -88,6 +93,7 @@ defineExpose({
               :lab="lab"
               :versions="work.versions ?? []"
               @restore="(close(), load($event.files))"
+              @export="downloadFiles(`peerlab-${lab.id}-earlier`, $event.files)"
               @delete="deleteVersion"
             />
           </template>
@@ -97,13 +103,13 @@ defineExpose({
           :label="strings.files.load"
           is-quiet
           @load="load($event[lab.id]!)"
-          @trouble="loadError = $event"
+          @trouble="fileError = $event"
         />
         <button
           type="button"
           class="quiet"
           :title="strings.files.downloadTitle"
-          @click="download(`peerlab-${lab.id}`, { [lab.id]: work.files })"
+          @click="downloadFiles(`peerlab-${lab.id}`, work.files)"
         >
           {{ strings.files.download }}
         </button>
@@ -114,13 +120,13 @@ defineExpose({
       <button type="button" class="text-link" @click="notice = ''">{{ strings.files.dismiss }}</button>
     </p>
     <p v-if="!savedText" class="trouble" role="alert">{{ strings.files.notSaved }}</p>
-    <p v-if="loadError" class="trouble" role="alert">{{ loadError }}</p>
+    <p v-if="fileError" class="trouble" role="alert">{{ fileError }}</p>
     <CodeEditor
       ref="editor"
       :key="file"
       :file="file"
       :text="work.files[file] ?? ''"
-      :files="work.files"
+      :files="allFiles(work)"
       :faults="compiled.faults.filter((fault) => fault.file === file)"
       :highlights="highlights.filter((highlight) => highlight.file === file)"
       @change="onChange"

@@ -7,7 +7,7 @@ import { labLabel } from './lab-labels.ts'
 import type { LabRow } from './lab-path.ts'
 
 const { lab } = defineProps<{ lab: LabRow }>()
-const medal = computed(() => medalOf(lab.passed))
+const medal = computed(() => (lab.progress.outdated ? 'none' : medalOf(lab.passed)))
 const text = computed(() => {
   if (lab.challengeOf === undefined) return `+ ${labLabel(lab).name}`
   return medal.value === 'none' ? strings.list.challenge : describeMedal(medal.value)

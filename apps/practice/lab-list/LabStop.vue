@@ -1,6 +1,7 @@
 <!-- One lab in the index. lab-list.css lays it out as a stop on the path, an elective, or the large current lab. -->
 <script setup lang="ts">
 import { computed } from 'vue'
+import { describeOutdated } from '../../../course/labs/passes.ts'
 import LabMark from '../../../ui/labs/LabMark.vue'
 import { strings } from '../strings.ts'
 import LabBranch from './LabBranch.vue'
@@ -17,19 +18,24 @@ const dashes = computed(() => {
   const hasStartedStretch = tasks.value.some(({ tier, isPassed }) => tier === 'stretch' && isPassed)
   return tasks.value.filter(({ tier }) => tier !== 'stretch' || hasStartedStretch)
 })
+const outdated = computed(() => stop.progress.outdated)
+const isDone = computed(() => stop.isDone && !outdated.value)
 const nextTask = computed(() => tasks.value.find(({ isPassed }) => !isPassed))
 </script>
 
 <template>
   <li
     class="lab-stop"
-    :class="[isCurrent ? 'is-current' : isElective ? 'is-elective' : 'is-on-path', { 'is-done': stop.isDone }]"
+    :class="[
+      isCurrent ? 'is-current' : isElective ? 'is-elective' : 'is-on-path',
+      { 'is-done': isDone, 'is-outdated': outdated },
+    ]"
   >
     <a class="stop-link" :href="`#${stop.id}`" :aria-describedby="`about-${stop.id}`">
       <LabDrawing :lab="stop.id" :module="stop.module" />
       <span class="stop-heading">
         <span class="stop-number">
-          <svg v-if="stop.isDone" viewBox="0 0 16 16" role="img" :aria-label="strings.list.done">
+          <svg v-if="isDone" viewBox="0 0 16 16" role="img" :aria-label="strings.list.done">
             <path d="m2 9 4 4 8-10" />
           </svg>
           <span v-else-if="label.number">{{ label.number }}</span>
@@ -40,6 +46,7 @@ const nextTask = computed(() => tasks.value.find(({ isPassed }) => !isPassed))
       <span v-if="dashes.length > 0" class="stop-dashes">
         <i v-for="{ id, isPassed } of dashes" :key="id" :class="{ 'is-passed': isPassed }"></i>
       </span>
+      <span v-if="outdated" class="stop-topic">{{ describeOutdated(outdated) }}</span>
       <template v-if="isCurrent">
         <span v-if="nextTask" class="stop-next">{{ strings.list.next(nextTask.title) }}</span>
         <span class="button is-main">{{ stop.isStarted ? strings.list.resume : strings.list.start }}</span>

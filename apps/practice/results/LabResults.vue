@@ -11,15 +11,13 @@ import { postmortemOf } from '../picture/scene-of.ts'
 import { usePicture, type Picture } from '../picture/use-picture.ts'
 import PostmortemView from '../PostmortemView.vue'
 import { runWith } from '../run-place.ts'
-import StatusMark from '../steps/StatusMark.vue'
 import { strings } from '../strings.ts'
 import ResultBars from './ResultBars.vue'
 
-const { lab, picture, code, passed } = defineProps<{
+const { lab, picture, code } = defineProps<{
   lab: Lab
   picture: Picture
   code: RunnableCode | undefined
-  passed: readonly string[]
   /** Leaves out the run's title, caption, and bars. */
   hidesNumbers?: boolean
 }>()
@@ -37,17 +35,12 @@ const builtIn = usePicture(
 )
 const postmortem = postmortemOf(lab)
 const debriefed = scenarios.filter(isIncident).find(({ id }) => lab.assignsSeed && id === lab.scenario)
-const hasCore = lab.tasks.some(({ tier }) => tier !== 'stretch')
-const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id)).length)
 </script>
 
 <template>
   <div class="lab-results">
     <div class="headline">
-      <p class="summary">
-        <StatusMark passed /><b>{{ strings.results.summary(passCount, lab.tasks.length) }}</b>
-        <span v-if="hasCore && passCount < lab.tasks.length">{{ strings.results.coreDone }}</span>
-      </p>
+      <slot name="summary" />
       <h2>{{ (run && !problem && !hidesNumbers && run.scene.title?.(run)) || lab.title }}</h2>
       <p v-if="hidesNumbers && !problem" class="live-caption soft">{{ strings.results.hidden }}</p>
       <LiveCaption v-else-if="run || problem" :picture="picture" />
@@ -108,14 +101,6 @@ const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id
 }
 p {
   margin: 0;
-}
-.summary {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  color: var(--tone-good);
-  font-size: 15px;
-  gap: 2px 8px;
 }
 h2 {
   margin: 6px 0;

@@ -1,11 +1,13 @@
 <!-- The lab's last step. Until the core tasks pass, it lists the ones that are left. The slot has the search. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { describeScoreSeed } from '../../../course/labs/incident-seed.ts'
 import { labPredictions } from '../../../ui/labs/code/lab-predictions.ts'
 import { labs, type Lab } from '../../../ui/labs/code/labs.ts'
+import { allFiles } from '../../../ui/labs/code/work.ts'
 import type { TaskCheck } from '../checks/use-task-check.ts'
 import { sentenceOf } from '../failure/failure.ts'
-import { download } from '../files.ts'
+import { describeMissing, download } from '../files.ts'
 import { postmortemOf } from '../picture/scene-of.ts'
 import type { Picture } from '../picture/use-picture.ts'
 import PostmortemView from '../PostmortemView.vue'
@@ -16,6 +18,7 @@ import type { Drawer } from '../use-drawer.ts'
 import type { LabWork } from '../use-work.ts'
 import LabResults from './LabResults.vue'
 import NextSteps from './NextSteps.vue'
+import ResultSummary from './ResultSummary.vue'
 
 const { lab, labWork, checks } = defineProps<{
   lab: Lab
@@ -25,7 +28,7 @@ const { lab, labWork, checks } = defineProps<{
   drawer: Drawer
 }>()
 
-const { work, code } = labWork
+const { work, code, outdated, isConfirmed } = labWork
 const { isRunning, current, failure } = checks
 const challenge = labs.find(({ challengeOf }) => challengeOf === lab.id)
 const openTask = computed(() => lab.tasks.findIndex(({ id }) => !work.value.passed.includes(id)))
@@ -35,6 +38,16 @@ const trouble = computed(() => {
   const isStretch = lab.tasks.some(({ id, tier }) => id === failure.value?.task && tier === 'stretch')
   return isCoreDone.value && isStretch ? undefined : failure.value
 })
+const checkLabel = computed(() => (isRunning.value ? strings.checks.working(current.value) : strings.results.checkAll))
+const seedNote = computed(
+  () =>
+    lab.assignsSeed &&
+    work.value.passed.length > 0 &&
+    !outdated.value &&
+    describeScoreSeed(work.value.files[lab.files[0]!]!),
+)
+const missingNote = computed(() => describeMissing(lab.id, allFiles(work.value)))
+const downloadLab = (): void => void download(`peerlab-${lab.id}`, { [lab.id]: allFiles(work.value) })
 const postmortem = postmortemOf(lab)
 const revealed = ref<readonly string[]>([])
 /** The run's numbers could give away the answer to such a prediction. */
@@ -49,10 +62,13 @@ const hasOpenPrediction = computed(() =>
     <LabResults
       v-if="isCoreDone"
       v-bind="{ lab, picture, code }"
-      :passed="work.passed"
       :hides-numbers="hasOpenPrediction"
       @debug="drawer.debug"
     >
+      <template #summary>
+        <ResultSummary v-bind="{ lab, outdated }" :passed="work.passed" :is-undated="!isConfirmed" />
+        <p v-if="seedNote" class="soft note">{{ seedNote }}</p>
+      </template>
       <template v-if="labPredictions(lab.id).length > 0" #predictions>
         <SettledPredictions v-model:revealed="revealed" :lab="lab.id" :lab-work="labWork" @see="drawer.play" />
       </template>
@@ -67,11 +83,15 @@ const hasOpenPrediction = computed(() =>
         <button v-if="lab.text.outro" type="button" class="text-link" @click="drawer.open('explore')">
           {{ strings.drawers.explore }}
         </button>
-        <button type="button" class="text-link" @click="download(`peerlab-${lab.id}`, { [lab.id]: work.files })">
-          {{ strings.results.download }}
-        </button>
+        <span class="submit">
+          <button v-if="!isConfirmed || isRunning" type="button" class="button" @click="checks.check()">
+            {{ checkLabel }}
+          </button>
+          <button type="button" class="text-link" @click="downloadLab">{{ strings.results.download }}</button>
+        </span>
       </p>
-      <p class="soft note">{{ isRunning ? strings.checks.working(current) : strings.results.practiceOnly }}</p>
+      <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
+      <p class="soft note">{{ strings.results.practiceOnly }}</p>
     </LabResults>
     <div v-else class="remaining">
       <h2>{{ strings.results.notYet }}</h2>
@@ -80,11 +100,16 @@ const hasOpenPrediction = computed(() =>
           <li v-if="tier !== 'stretch' && !work.passed.includes(id)"><a :href="linkTo(lab, i)">{{ title }}</a></li>
         </template>
       </ul>
-      <p>
-        <button type="button" class="button is-main" @click="checks.check()">
-          {{ isRunning ? strings.checks.working(current) : strings.results.checkAll }}
+      <p class="links">
+        <button type="button" class="button is-main" @click="checks.check()">{{ checkLabel }}</button>
+        <button type="button" class="text-link" @click="downloadLab">{{ strings.results.download }}</button>
+        <button v-if="lab.text.outro" type="button" class="text-link" @click="drawer.open('explore')">
+          {{ strings.drawers.explore }}
         </button>
       </p>
+      <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
+      <p v-if="outdated" class="soft note">{{ `${strings.results.outdated[outdated.reason]}.` }}</p>
+      <p v-if="seedNote" class="soft note">{{ seedNote }}</p>
       <PostmortemView v-if="postmortem" :postmortem="postmortem" :is-solved="false" />
     </div>
   </div>
@@ -95,11 +120,15 @@ const hasOpenPrediction = computed(() =>
   overflow: auto;
   outline: none;
 }
-.links {
+.links,
+.submit {
   display: flex;
   flex-wrap: wrap;
-  margin: 10px 0 4px;
+  align-items: center;
   gap: 0 16px;
+}
+.links {
+  margin: 10px 0 4px;
 }
 .note {
   margin: 0;

@@ -1,16 +1,18 @@
 <!-- Shows a lab's steps and their status. On a small screen, it becomes a menu. -->
 <script setup lang="ts">
 import { computed, useTemplateRef, watchPostEffect } from 'vue'
+import type { Outdated } from '../../../course/labs/passes.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
 import LabIcon from '../../../ui/labs/LabIcon.vue'
 import { strings } from '../strings.ts'
 import StatusMark from './StatusMark.vue'
 import { intro, linkTo, passesCore, type Step } from './steps.ts'
 
-const { lab, step, passed, failed } = defineProps<{
+const { lab, step, passed, outdated, failed } = defineProps<{
   lab: Lab
   step: Step
   passed: readonly string[]
+  outdated?: Outdated | undefined
   failed: readonly string[]
   isMenu: boolean
 }>()
@@ -20,13 +22,17 @@ const results = lab.tasks.length
 const firstStretch = lab.tasks.findIndex(({ tier }) => tier === 'stretch')
 // Results checks every task, but a failing stretch task is no error until the student turns to those.
 const isOnStretchTask = computed(() => lab.tasks[step]?.tier === 'stretch')
+// Work on a new task outdates the earlier ones with every keystroke, and its next check covers them anyway.
+const isOnOpenTask = computed(() => step >= 0 && step < results && !passed.includes(lab.tasks[step]!.id))
 const tasks = computed(() =>
-  lab.tasks.map((task) => {
+  lab.tasks.map((task, i) => {
     const hasFailed = failed.includes(task.id) && (task.tier !== 'stretch' || isOnStretchTask.value)
-    const status = hasFailed ? 'failed' : passed.includes(task.id) ? 'passed' : 'open'
+    const isOutdated = outdated?.tasks.includes(task.id) && !(isOnOpenTask.value && i < step)
+    const status = hasFailed ? 'failed' : isOutdated ? 'outdated' : passed.includes(task.id) ? 'passed' : 'open'
     return { ...task, status } as const
   }),
 )
+const isDone = computed(() => passesCore(lab, passed) && tasks.value.every(({ status }) => status !== 'outdated'))
 const link = (to: Step) => ({ href: linkTo(lab, to), 'aria-current': to === step && ('step' as const) })
 
 const list = useTemplateRef('list')
@@ -56,14 +62,14 @@ watchPostEffect(() => list.value?.querySelectorAll('a')[step + 1]?.scrollIntoVie
       <span v-if="i === firstStretch && i > 0" class="tier">{{ strings.steps.stretch }}</span>
       <a v-bind="link(i)" :class="`is-${status}`" :title="title" :aria-label="`${id}, ${strings.steps.status[status]}`">
         <span class="track">
-          <StatusMark v-if="status !== 'open'" :passed="status === 'passed'" />
+          <StatusMark v-if="status !== 'open'" :passed="status !== 'failed'" :is-outdated="status === 'outdated'" />
           <span v-else-if="i === step" class="number">{{ i + 1 }}</span>
           <span v-else class="dot"></span>
         </span>
         <span class="name">{{ id }}</span>
       </a>
     </template>
-    <a v-bind="link(results)" :class="{ 'is-passed': passesCore(lab, passed) }">
+    <a v-bind="link(results)" :class="{ 'is-passed': isDone }">
       <span class="track"><LabIcon class="flag" name="flag" /></span>
       <span class="name">{{ strings.steps.results }}</span>
     </a>

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import LabIcon from '../../../ui/labs/LabIcon.vue'
 
-defineProps<{ passed: boolean }>()
+defineProps<{ passed: boolean; isOutdated?: boolean }>()
 </script>
 
 <template>
-  <span class="status-mark" :class="{ 'is-passed': passed }"><LabIcon :name="passed ? 'check' : 'cross'" /></span>
+  <span class="status-mark" :class="isOutdated ? 'is-outdated' : { 'is-passed': passed }">
+    <LabIcon :name="passed ? 'check' : 'cross'" />
+  </span>
 </template>
 
 <style scoped>
@@ -24,6 +26,13 @@ defineProps<{ passed: boolean }>()
 .is-passed {
   border-radius: 50%;
   background: var(--tone-good);
+}
+.is-outdated {
+  border-radius: 50%;
+  background: none;
+  color: var(--soft);
+  outline: 1.5px dashed var(--idle);
+  outline-offset: -1.5px;
 }
 .lab-icon {
   stroke-width: 2.4;

@@ -11,6 +11,7 @@ import PicturePane from '../picture/PicturePane.vue'
 import { sceneOf } from '../picture/scene-of.ts'
 import { usePicture } from '../picture/use-picture.ts'
 import LabResults from '../results/LabResults.vue'
+import ResultSummary from '../results/ResultSummary.vue'
 import LabStepper from '../steps/LabStepper.vue'
 import { stepNamed } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
@@ -52,11 +53,13 @@ const culprit = computed(() => {
       v-bind="{ lab, drawer }"
       :drawers="[]"
       :passed="watched.passed"
+      :outdated="watched.outdated"
       :note="watched.code.name.split('/').at(-1)!"
     >
       <LabStepper
         v-bind="{ lab, step }"
         :passed="watched.passed"
+        :outdated="watched.outdated"
         :failed="failure && task ? [task.id] : []"
         :is-menu="false"
         inert
@@ -85,7 +88,8 @@ const culprit = computed(() => {
           </p>
         </div>
       </template>
-      <LabResults v-else class="whole" v-bind="{ lab, picture, code }" :passed="watched.passed" @debug="drawer.debug">
+      <LabResults v-else class="whole" v-bind="{ lab, picture, code }" @debug="drawer.debug">
+        <template #summary><ResultSummary :lab :passed="watched.passed" :outdated="watched.outdated" /></template>
         <p>{{ strings.watch.next }}</p>
       </LabResults>
       <LabDrawer class="right" :drawer="drawer" :source="watched.code.source" />

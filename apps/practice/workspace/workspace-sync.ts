@@ -102,7 +102,9 @@ export class WorkspaceSync {
     const isRestoring = this.#labsToRestore.delete(lab.id)
     if (snapshot.kind !== 'linked') return snapshot
     const stored = this.#read(lab)
-    const work = mergeFromDisk(stored, snapshot.work, lab.starter)
+    const { helpers = {} } = snapshot
+    const merged = mergeFromDisk(stored, snapshot.work, lab.starter)
+    const work = haveSameText(merged.helpers ?? {}, helpers) ? merged : { ...merged, helpers }
     if (work !== stored) this.#store.write(lab.id, work)
     if (isRestoring || this.hasUnsentChanges(lab)) return await this.#send(lab, snapshot, isRestoring)
     // From now on, that text could only reach the disk through another program.
@@ -114,7 +116,7 @@ export class WorkspaceSync {
   /** If the lab has changed on disk in the meantime, the next sync merges that change and tries again. */
   async #send(lab: SyncedLab, snapshot: LinkedSnapshot, isRestoring: boolean): Promise<SyncStatus> {
     const work = this.#read(lab)
-    const { files, passed, hints, guesses, before } = work
+    const { files, passed, digests, hints, guesses, before } = work
     const base = lastSynced(work, lab.starter)
     const edits = keepLabFiles(lab, changedFiles(isRestoring ? snapshot.work.files : base.files, files))
     const hasEdits = Object.keys(edits).length > 0
@@ -125,14 +127,14 @@ export class WorkspaceSync {
     const result = await this.#workspace.write({
       lab: lab.id,
       revision: snapshot.revision,
-      work: { files: edits, passed, hints, guesses },
+      work: { files: edits, passed, digests, hints, guesses },
       needsBackup: before !== undefined,
     })
     if (result.kind === 'failed') return result
     if (result.kind === 'outdated') return linkedStatus(lab, snapshot)
 
     const { progressError } = result
-    const sent = { files, passed, hints, guesses }
+    const sent = { files, passed, digests, hints, guesses }
     const synced = progressError === undefined ? sent : { ...base, files }
     if (hasEdits || !isSameWork(base, synced)) {
       const latest = this.#read(lab) // The student may have kept typing.

@@ -46,8 +46,10 @@ export interface NoWork {
   readonly isAttempted?: true
 }
 
-/** The instructor's answers to earlier questions. */
+/** All but `prefersInPlace` are the instructor's answers to earlier questions. */
 export interface ChoiceOptions {
+  /** For a student's own lab directory, whose backups they won't submit. See `isInPlace()`. */
+  readonly prefersInPlace?: boolean | undefined
   /** If any candidates include one of these files, only those count. */
   readonly selected?: readonly CodeFile[]
   /** Whether a selected file must be for this lab, even if it doesn't look like it. */
@@ -73,7 +75,7 @@ export async function chooseWork(
   const edited = found.filter((candidate) => !candidate.isStarter)
   if (edited.length === 0) return { ...explainNoWork(scan, manifest, found, unread), skipped: describeSkipped([]) }
 
-  const { candidates, remarks } = shortlist(edited, scan.files, manifest)
+  const { candidates, remarks } = shortlist(edited, scan.files, manifest, options.prefersInPlace)
   const names = formatNames(candidates.map((each) => nameOf(each, candidates)))
   if (candidates.length > maxCandidates)
     return unclear(

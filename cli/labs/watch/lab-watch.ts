@@ -82,7 +82,8 @@ export class LabWatch {
   get state(): WatchState {
     const { view, search } = this.#frame
     const { manifest, current, passed, failure } = view
-    const state = { lab: manifest.id, passed, checkCount: this.#checker.checkCount }
+    const { outdated, checkCount } = this.#checker
+    const state = { lab: manifest.id, passed, outdated, checkCount }
     if (search?.status.kind === 'failed' && !search.isOutdated)
       return { ...state, task: undefined, failure: search.status.failure.failure }
     return { ...state, task: manifest.tasks[current]?.id, ...(failure && { failure }) }

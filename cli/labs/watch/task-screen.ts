@@ -1,6 +1,7 @@
 /** The main screen of `lab watch`: one task, one failure, and the keys. */
 import { stripVTControlCharacters } from 'node:util'
 import type { FailureDiagram } from '@peerlab/engine/judging'
+import { describeOutdated } from '../../../course/labs/passes.ts'
 import type { Output } from '../../shared/output.ts'
 import { liveRunLines, passesCore } from '../next-step.ts'
 import { explanationLines, figureLines, handlerStateLines, placeLines, sentenceLines } from './failure-text.ts'
@@ -110,7 +111,9 @@ function fitFigure(parts: Parts, diagram: FailureDiagram | undefined, out: Outpu
 }
 
 /** Returns a line such as `03-gossip  ✓ ✓ ✗ · · ·  · · · ·        Task 3 of 10, 25 points`. */
-export function headerLine({ manifest, passed, current, failure, isChecking }: WatchView, out: Output): string {
+export function headerLine(view: WatchView, out: Output): string {
+  const { manifest, outdated, current, failure, isChecking } = view
+  const passed = view.passed.filter((id) => !outdated?.tasks.includes(id))
   const { id, tasks, graded } = manifest
   const marks = tasks.map((task, i) => {
     const mark = passed.includes(task.id) ? out.blue('✓') : i === current && failure ? out.orange('✗') : out.dim('·')
@@ -124,7 +127,8 @@ export function headerLine({ manifest, passed, current, failure, isChecking }: W
   const labels = isStretch ? ['Core done. Stretch task', 'Core done. Task'] : ['Task']
   const positions = current < 0 ? [done] : labels.map((label) => `${label} ${current + 1} of ${tasks.length}`)
   // The first failure appears early, while the other tasks still show their previous results.
-  const score = isChecking && failure ? ', checking …' : graded ? `, ${points} points` : ''
+  const status = isChecking && failure ? 'checking …' : outdated && describeOutdated(outdated.reason)
+  const score = status ? `, ${status}` : graded ? `, ${points} points` : ''
   const left = out.bold(id) + marks.join('')
   const room = Math.min(out.columns, 100) - 1 - stripVTControlCharacters(left).length
   const right = positions.map((position) => `  ${position}${score}`).find(({ length }) => length <= room)

@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import type { FailureDiagram, Measurement, ResponsibleCode } from '@peerlab/engine/judging'
 import { describeEarlierStarter } from '../../../course/labs/hint-dependencies.ts'
 import type { LabText } from '../../../course/labs/lab-text.ts'
+import type { Outdated } from '../../../course/labs/passes.ts'
 import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { WatchFailure } from '../../../course/labs/watch-state.ts'
 import { readText } from '../../../shared/read-text.ts'
@@ -24,6 +25,8 @@ export interface WatchView {
   /** The contents of the student's files, if they're in TypeScript like the hints. */
   readonly source?: string | undefined
   readonly passed: readonly string[]
+  /** Set if the file doesn't load, so that `passed` is about earlier code. */
+  readonly outdated?: Outdated | undefined
   /** The index of the task to work on, or -1 if they all pass. */
   readonly current: number
   readonly isChecking: boolean
@@ -105,7 +108,7 @@ export function watchView(checker: LabChecker, text: LabText, { furthestTask, sa
     canSearch: checker.hasFuzzer === true && loadError === undefined && passesCore(manifest, passed),
   }
   // The message of a load error has the file and line.
-  if (loadError !== undefined) return { ...view, failure: { message: loadError } }
+  if (loadError !== undefined) return { ...view, outdated: checker.outdated, failure: { message: loadError } }
   if (task === undefined) return view
   const failure = verdict && { message: '', ...translateFailure(verdict, manifest, language) }
   const place = findPlace(checker, task, failure?.diagram?.code)

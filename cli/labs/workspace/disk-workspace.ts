@@ -7,6 +7,7 @@ import { decodeText } from '../../../shared/decode-text.ts'
 import { readBytes } from '../../../shared/read-text.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { hashFile } from '../../../course/labs/hash-file.ts'
+import { readHelpers } from '../../../course/labs/lab-directory.ts'
 import type {
   FileReplacement,
   LabSnapshot,
@@ -80,18 +81,25 @@ export class DiskWorkspace implements LabWorkspace {
       if (manifest === undefined || !existsSync(join(labsFolder, lab))) return { kind: 'absent' }
       const language = labLanguage(manifest)
       if (language !== 'ts') return { kind: 'other-language', language: languageNames[language] }
-      const { passed, hints, guesses } = this.#progress.of(lab)
+      const { passed, digests, hints, guesses } = this.#progress.of(lab)
       const { files, legacyEncoded } = readFiles(manifest)
-      const work = { files, passed, hints, guesses }
-      return { kind: 'linked', revision: digest(JSON.stringify(work)), work, legacyEncoded }
+      const work = { files, passed, digests, hints, guesses }
+      const helpers = readHelpers(join(labsFolder, lab), manifest)
+      return { kind: 'linked', revision: digest(JSON.stringify(work)), work, helpers, legacyEncoded }
     } catch (error) {
       return { kind: 'failed', reason: messageOf(error) }
     }
   }
 
-  #saveProgress({ id: lab, tasks }: Manifest, { passed, hints, guesses = {} }: SharedWork): void {
+  #saveProgress({ id: lab, tasks }: Manifest, { passed, digests, hints, guesses = {} }: SharedWork): void {
     const knownPassed = tasks.map(({ id }) => id).filter((id) => passed.includes(id))
-    this.#progress.update(lab, (before) => ({ ...before, passed: knownPassed, hints, guesses }))
+    this.#progress.update(lab, (before) => ({
+      ...before,
+      passed: knownPassed,
+      digests: digests ? { ...before.digests, ...digests } : before.digests,
+      hints,
+      guesses,
+    }))
     // The browser no longer has its own copy of this lab, so it has no results of its own either.
     if (readPassedInBrowser(workspaceRoot)[lab]?.length) saveBrowserProgress(workspaceRoot, lab, [])
   }

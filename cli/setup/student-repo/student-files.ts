@@ -185,8 +185,9 @@ Your instructor uses a separate copy of Peerlab and adds hidden tests, so editin
 
 ## Hand in your work
 
-Peerlab doesn't submit anything. Unless your instructor says otherwise, upload each lab's files from the table above to your
-class's learning platform, and keep their names. If your instructor collects repositories instead, commit and push \`labs/\`.
+Undo any experiments, and grade your work first. Peerlab doesn't submit anything. Unless your instructor says otherwise, upload each
+lab's files from the table above to your class's learning platform, along with any helper files that they import, and keep their names.
+If your instructor collects repositories instead, commit and push \`labs/\`.
 
 ## Getting updates
 

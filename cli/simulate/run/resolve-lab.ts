@@ -19,11 +19,14 @@ export async function resolveLab(spec: RunSpec): Promise<RunSpec> {
   )
 }
 
-/** Whether the run uses a lab in which some task hasn't passed a check yet. */
+/** Whether the run uses a lab in which some task hasn't passed a check on the current code. */
 export async function hasOpenTasks({ lab }: RunSpec): Promise<boolean> {
   if (lab === undefined) return false
   const { findManifest } = await import('../../grading/lab/manifest.ts')
   const { isComplete } = await import('../../labs/next-step.ts')
+  const { outdatedPasses } = await import('../../labs/outdated.ts')
   const { ProgressFile } = await import('../../labs/progress.ts')
-  return !isComplete(findManifest(lab), new ProgressFile().bestOf(lab))
+  const manifest = findManifest(lab)
+  const progress = new ProgressFile().bestOf(lab)
+  return !isComplete(manifest, progress) || outdatedPasses(manifest, progress) !== undefined
 }

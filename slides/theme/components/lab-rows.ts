@@ -13,11 +13,13 @@ export function labRows(labs: readonly string[]): { readonly id: string; readonl
 export function totalProgress(labs: readonly (LabProgress | undefined)[]): LabProgress | undefined {
   const started = labs.filter((lab) => lab !== undefined)
   if (started.length <= 1) return started[0]
-  const sum = (field: keyof LabProgress): number => started.reduce((total, lab) => total + (lab[field] ?? 0), 0)
+  const sum = (field: Exclude<keyof LabProgress, 'outdated'>): number =>
+    started.reduce((total, lab) => total + (lab[field] ?? 0), 0)
   const isGraded = started.every(({ points }) => points !== undefined)
   return {
     passed: sum('passed'),
     tasks: sum('tasks'),
+    outdated: started.find(({ outdated }) => outdated)?.outdated,
     ...(isGraded && { points: sum('points'), maxPoints: sum('maxPoints') }),
   }
 }

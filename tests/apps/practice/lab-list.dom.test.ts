@@ -1,7 +1,9 @@
 import { mount } from '@vue/test-utils'
+import { unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { pack, unpack } from '../../../apps/practice/lab-archive.ts'
 import { strings } from '../../../apps/practice/strings.ts'
+import { digestOf } from '../../../course/labs/passes.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
 import { captureDownloads, chooseFile, click, notifyStorageChange, settle } from '../../ui/support/page.ts'
 import { labs, mockPracticeSite } from '../../ui/support/practice.ts'
@@ -43,4 +45,29 @@ test('reports replaced work only for the archive that replaced it', async () => 
   expect(page.get('[role=status]').text()).toContain(strings.list.replaced(['alpha']))
   await chooseFile(page, 'labs.zip', pack({ beta: beta.starter }))
   expect(page.get('[role=status]').text()).toBe(strings.list.skipped(['beta']))
+})
+
+test('marks the lab whose code has changed since it passed', async () => {
+  for (const lab of labs) {
+    const digest = digestOf(lab, { [lab.files[0]]: '// passed' })
+    const files = { ...lab.starter, [lab.files[0]]: lab === alpha ? '// edited' : '// passed' }
+    const work = { files, passed: ['send', 'receive'], digests: { send: digest, receive: digest } }
+    localStorage.setItem(workStorageKey(lab.id), JSON.stringify(work))
+  }
+  const stops = (await open()).findAll('.lab-stop')
+  expect(stops.map((stop) => [stop.get('.lab-mark').text(), stop.classes('is-done')])).toEqual([
+    ['10 of 10 points code changed', false],
+    ['10 of 10 points', true],
+  ])
+})
+
+test("the download has the workspace's helpers, and names an imported file that it lacks", async () => {
+  const files = { ...alpha.starter, 'alpha.ts': "import './lib/mine.ts'\nimport './lost.ts'" }
+  localStorage.setItem(workStorageKey('alpha'), JSON.stringify({ files, helpers: { 'lib/mine.ts': '// mine' } }))
+  const page = await open()
+  const downloads = captureDownloads()
+  await click(page, strings.list.download)
+  const archive = unzipSync(new Uint8Array(await downloads[0].blob.arrayBuffer()))
+  expect(Object.keys(archive)).toEqual(['alpha/alpha.ts', 'alpha/alpha-helper.ts', 'alpha/lib/mine.ts'])
+  expect(page.get('[role=status]').text()).toBe(strings.files.missing('alpha', ['./lost.ts']))
 })

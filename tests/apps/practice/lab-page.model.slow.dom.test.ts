@@ -10,6 +10,8 @@ interface Work {
   readonly lab: (typeof labs)[number]
   text: string
   points: number
+  /** The text that earned the points. */
+  checkedText?: string
 }
 
 /** What the page forgets when the student leaves the lab. */
@@ -83,6 +85,7 @@ const endCheck = (state: 'passed' | 'failed'): Step => ({
   when: isChecking,
   async run({ visit, work }) {
     visit.check!.state = state
+    work.checkedText = visit.check!.text
     work.points = state === 'passed' ? 10 : 3
     await finishCheck(running('judge')[0]!, { send: 'passed', receive: state })
   },
@@ -158,9 +161,9 @@ const steps: Record<string, Step> = {
 }
 
 async function expectPage(model: Model): Promise<void> {
-  const { text, points, lab } = model.work
+  const { text, points, checkedText = text, lab } = model.work
   const { place, check, search, isRefused } = model.visit
-  expect(page.get('.score').text()).toBe(`${points} points`)
+  expect(page.get('.score').text()).toBe(`${points} points${checkedText === text ? '' : ' code changed'}`)
   expect(await editorText(page)).toBe(text)
   expect(running('judge')).toHaveLength(isChecking(model) ? 1 : 0)
   expect(running('search')).toHaveLength(isSearching(model) ? 1 : 0)

@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
 import { strings } from '../../../apps/practice/strings.ts'
+import { digestOf } from '../../../course/labs/passes.ts'
 import { workStorageKey, type Work } from '../../../ui/labs/code/work.ts'
 import { mockModules } from '../../ui/support/mock-modules.ts'
 import { mountComposable, notifyStorageChange, outcomeOf, pass, settle, stopTime } from '../../ui/support/page.ts'
@@ -171,7 +172,13 @@ test('codeNow() resolves to the current code, or to undefined if the code has er
   await finish()
   const faulty = codeAfter('(')
   await finish({ scripts: {}, faults: [{}] })
-  expect(newest.value).toEqual({ lab: 'one', scripts: filesOf('mine'), class: 'A', source: 'mine\nhelp' })
+  expect(newest.value).toEqual({
+    lab: 'one',
+    scripts: filesOf('mine'),
+    class: 'A',
+    source: 'mine\nhelp',
+    digest: digestOf(lab, { 'a.ts': 'mine' }),
+  })
   expect(replaced).toStrictEqual({ value: undefined })
   expect(faulty).toStrictEqual({ value: undefined })
 })

@@ -88,3 +88,18 @@ test('explains one failure of an untouched or deleted lab, and names the backup 
   await session.run('grade ping')
   await expect(session.text).toMatchFileSnapshot('snapshots/grade-no-work.txt')
 })
+
+test.each([
+  ['grade ping', ['This score is for seed 123456. A class may require the seed that it assigned to you.']],
+  ['lab list', ['This score is for seed 123456. A class may require the seed that it assigned to you.']],
+  ['grade ping --student ada', []],
+])('"%s" names the seed of a score unless it required the assigned one', async (command, lines) => {
+  const manifest = { ...JSON.parse(readFileSync('labs/ping/manifest.json', 'utf8')), assignsSeed: true }
+  writeFiles(workspace, {
+    'labs/ping/manifest.json': JSON.stringify(manifest),
+    'labs/ping/ping.ts': '{ seed: 123456 }',
+  })
+  fakeGrader()
+  await runCli('grade ping')
+  expect((await runCli(command)).out.match(/This score.*/g) ?? []).toEqual(lines)
+})

@@ -79,25 +79,17 @@ test("the practice site's own results count only if more tasks pass there", () =
   expect(progress.bestOf('a')).toMatchObject({ passed: ['y', 'z'], hints: { x: 1 }, isFromBrowser: true })
 })
 
-test('a grade records its medal, without changing the most recent lab', () => {
-  progress.record({
-    lab: 'a',
-    tasks: [{ id: 'x', status: 'passed' }],
-    challenge: { lab: 'a-challenge', medal: 'silver' },
-  })
-  expect([progress.of('a').passed, progress.of('a-challenge').passed, progress.last]).toEqual([
-    ['x'],
-    ['bronze', 'silver'],
-    undefined,
-  ])
+test('a grade records its digest, without changing the most recent lab', () => {
+  progress.record('a', ['x'], 'digest')
+  expect([progress.of('a'), progress.last]).toEqual([{ passed: ['x'], digests: { x: 'digest' }, hints: {} }, undefined])
 })
 
 describe('stored results for an untouched starter', () => {
   const edit = (file) => appendFileSync(join(dir, 'labs', file), '// edited')
   beforeEach(() => {
     for (const lab of ['00-hello', '03-gossip']) copyDirectory(join(labsFolder, lab), join(dir, 'labs', lab))
-    progress.record({ lab: '00-hello', tasks: [{ id: 'answer', status: 'passed' }] })
-    progress.record({ lab: '03-gossip', tasks: [{ id: 'deliver', status: 'passed' }] })
+    progress.record('00-hello', ['answer'], '')
+    progress.record('03-gossip', ['deliver'], '')
   })
 
   test("don't count, while an edited lab keeps its results", () => {

@@ -1,8 +1,9 @@
 /** Follows a student through the sample labs with a fake grader. session.slow.test.ts uses the real one. */
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { saveBrowserProgress } from '../../../course/labs/browser-progress.ts'
-import { filesOf } from '../support/class.ts'
+import { filesOf, writeFiles } from '../support/class.ts'
 import { fakeGrader, type FakeResult } from '../support/fake-grader.ts'
 import { progress, runCli, workspace } from '../support/workspace.ts'
 import { pingStarter } from './sample-labs.ts'
@@ -48,6 +49,33 @@ test('check, hint, list, and next follow a student from the starter to the last 
   await expect(session.text).toMatchFileSnapshot('snapshots/check.txt')
 })
 
+test('an edit outdates a pass until it is undone or checked, and a backup never earns the score', async () => {
+  fakeInput()
+  fakeGrader(({ folder }, { files }) => {
+    const code = readFileSync(join(folder, files[0]), 'utf8')
+    return code.includes('{{') ? { problem: 'a bracket is missing' } : code.includes('bug') ? failing('retry') : {}
+  })
+  const session = new Transcript()
+  const solved = "import './helper.ts'"
+  writeFiles(workspace, { [ping]: solved, 'labs/ping/helper.ts': 'first', 'labs/relay/relay.ts': 'solved' })
+  await runCli('lab check ping')
+
+  session.edit('The lab passes, and then its helper changes.', 'labs/ping/helper.ts', 'second')
+  for (const line of ['lab list', 'lab next', '', 'lab check --plain']) await session.run(line)
+  session.edit('The edit is undone.', 'labs/ping/helper.ts', 'first')
+  await session.run('lab next')
+  session.edit("The file doesn't load.", ping, '{{')
+  await session.run('lab check ping --plain')
+
+  session.edit('The student backs up their solution.', 'labs/ping/ping copy.ts', solved)
+  session.edit('An experiment adds a bug.', ping, 'bug')
+  for (const line of ['grade ping', 'grade ping --submission labs/ping', 'lab next']) await session.run(line)
+  session.edit('Only the backup is left, so "grade" scores that.', ping)
+  await runCli('grade ping')
+  await session.run('lab list')
+  await expect(session.text).toMatchFileSnapshot('snapshots/outdated.txt')
+})
+
 test('grade, solution, and reset keep the code and the progress that the student has', async () => {
   fakeInput()
   const grader = fakeGrader(() => failing('retry'))
@@ -80,7 +108,7 @@ test('grade, solution, and reset keep the code and the progress that the student
     'ping-2/ping.ts': 'second attempt',
   })
   expect(filesOf(workspace)).toMatchObject({ [ping]: pingStarter, 'labs/ping/ping.test.ts': 'my tests' })
-  expect(progress.saved('ping')).toEqual({ passed: [], hints: { reply: 1 }, usedAt: expect.any(String) })
+  expect(progress.saved('ping')).toEqual({ passed: [], digests: {}, hints: { reply: 1 }, usedAt: expect.any(String) })
   expect(grader.close).toHaveBeenCalledTimes(3)
 })
 

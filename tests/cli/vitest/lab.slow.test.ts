@@ -61,6 +61,17 @@ test('without the plugin, a lab still runs, and warns that nothing stops an infi
   expect(output).toContain("Vitest is running without Peerlab's plugin")
 })
 
+test('a task that passes again after an edit counts for the new code', async () => {
+  const workspace = new StudentWorkspace('00-hello')
+  for (const comment of ['first', 'second']) {
+    workspace.write({
+      [helloFile]: hello(`if (message.type === 'hello') this.host.send(from, { type: 'welcome' }) // ${comment}`),
+    })
+    await workspace.runVitest('-t', '/answer')
+    expect(workspace.passed('00-hello')).toEqual(['answer'])
+  }
+})
+
 test('each lab in a clone has the same configuration as in a workspace', () => {
   for (const [path, text] of readManifests().map(labVitestFile))
     expect(readFileSync(join(projectRoot, path), 'utf8'), path).toBe(text)

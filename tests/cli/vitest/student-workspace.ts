@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, symlinkSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import type { JsonTestResults } from 'vitest/node'
+import { digestOfDirectory } from '../../../course/labs/lab-directory.ts'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { solutionText } from '../../../cli/labs/starter/solution-text.ts'
@@ -90,8 +91,11 @@ export class StudentWorkspace {
   }
 
   /** The IDs of the tasks that the progress file lists as passed. */
+  /** The tasks that are recorded as passing on the current files. */
   passed(lab: string): readonly string[] {
-    return JSON.parse(readFileSync(join(this.dir, '.peerlab', 'progress.json'), 'utf8'))[lab].passed
+    const { passed, digests } = JSON.parse(readFileSync(join(this.dir, '.peerlab', 'progress.json'), 'utf8'))[lab]
+    const digest = digestOfDirectory(join(this.dir, 'labs', lab), findManifest(lab))
+    return passed.filter((task) => digests[task] === digest)
   }
 
   /** Returns each task's status according to Vitest, and according to `lab check`. */

@@ -1,11 +1,21 @@
 import { expect, test } from 'vitest'
 import { planParts } from '../../../course/labs/parts.ts'
 
-const plan = (isStarter: boolean, completed: string | undefined) =>
-  planParts({ parts: { 'from-lab03.ts': '03-gossip' } }, { isStarter: () => isStarter, completedFile: () => completed })
+const plan = (isStarter: boolean, text: string | undefined, isConfirmed = true) =>
+  planParts(
+    { parts: { 'from-lab03.ts': '03-gossip' } },
+    { isStarter: () => isStarter, completedFile: () => text && { text, isConfirmed } },
+  )
 
 test('a completed lab replaces an untouched part', () => {
   expect(plan(true, 'mine').files).toEqual({ 'from-lab03.ts': 'mine' })
+})
+
+test("code that hasn't passed in its current form isn't copied", () => {
+  expect(plan(true, 'mine', false)).toEqual({
+    files: {},
+    notices: ['Your 03-gossip code needs another check before it can be copied to from-lab03.ts.'],
+  })
 })
 
 test('an edited part is never replaced', () => {

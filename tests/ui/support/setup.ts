@@ -13,17 +13,19 @@ const componentErrors: unknown[] = []
 config.global.config.errorHandler = (error) => void componentErrors.push(error)
 config.global.config.warnHandler = (warning, _, trace) => void componentErrors.push(new Error(`${warning}\n${trace}`))
 
+let listenerSpy
+
 beforeEach(() => {
   vi.resetModules()
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch')))
-  vi.spyOn(globalThis, 'addEventListener')
+  listenerSpy = vi.spyOn(globalThis, 'addEventListener')
   location.href = 'http://localhost/'
   resizeWindow(1280)
 })
 
 afterEach(() => {
   // Some modules add listeners on import and never remove them.
-  for (const listener of vi.mocked(addEventListener).mock.calls) removeEventListener(...listener)
+  for (const listener of listenerSpy.mock.calls) removeEventListener(...listener)
   vi.useRealTimers()
   vi.unstubAllGlobals()
   vi.unstubAllEnvs()

@@ -18,6 +18,8 @@ export interface LabCode {
   readonly class: string
   /** The entry point's original TypeScript source. */
   readonly source: string
+  /** Identifies the files that were compiled, for code whose passes are recorded. */
+  readonly digest?: string
 }
 
 /** The code in the editor, or the code that `peerlab lab watch` built from the files on disk. */

@@ -1,12 +1,16 @@
+import type { Manifest } from '../../../course/labs/manifest.ts'
+import { digestOf, readDigests, type Passes } from '../../../course/labs/passes.ts'
+import { findProgram } from '../../../course/labs/program.ts'
+import { summarizeProgress, type LabProgress } from '../../../course/labs/progress-summary.ts'
 import type { SharedWork } from '../../../stage/protocol/lab-workspace.ts'
 import type { Files } from './labs.ts'
 import { isReleasedStarter } from '../../../course/labs/released-starters.ts'
 
 /** A student's work in one lab. Every field is part of the stored format. */
-export interface Work {
+export interface Work extends Passes {
   readonly files: Files
-  /** The tasks that passed the most recent check. */
-  readonly passed: readonly string[]
+  /** The files that the student has added to the workspace and imported, as of the last sync. */
+  readonly helpers?: Files | undefined
   /** How many hints were shown, by task. */
   readonly hints: { readonly [task: string]: number }
   /** The student's guess for each prediction. */
@@ -57,6 +61,20 @@ function isUnflaggedStarter({ editedAt, files }: Work): boolean {
   return editedAt === undefined && Object.entries(files).every(([name, text]) => isReleasedStarter(name, text))
 }
 
+/** Returns the files that a check compiles and a download contains, starting with the main file. */
+export function allFiles({ files, helpers }: Pick<Work, 'files' | 'helpers'>): Files {
+  return { ...files, ...helpers }
+}
+
+export function digestOfWork(lab: Pick<Manifest, 'files' | 'revision'>, work: Work): string {
+  const files = allFiles(work)
+  return digestOf(lab, findProgram(lab.files[0]!, (path) => files[path]).files)
+}
+
+export function summarizeWork(lab: Omit<Manifest, 'starter'>, work: Work | undefined): LabProgress {
+  return summarizeProgress(lab, work ?? { passed: [] }, () => digestOfWork(lab, work!))
+}
+
 /** Records what the student typed. */
 export function editFiles(work: Work, files: Files, starter: Files): Work {
   if (haveSameText(work.files, files)) return work
@@ -88,6 +106,7 @@ export function mergeWork(local: Work, other: Work): Work {
   return {
     ...addVersions(newer, versions),
     passed: isSame ? [...new Set([...newer.passed, ...older.passed])] : newer.passed,
+    digests: older.digests ? { ...older.digests, ...newer.digests } : newer.digests,
     hints: mergeCounts(newer.hints, older.hints),
   }
 }
@@ -133,15 +152,18 @@ export function parseWork(text: string): Work | undefined {
   } catch {
     return undefined
   }
-  const { files, passed, hints, before, versions, ...rest } = stored
+  const { files, helpers, passed, digests, hints, before, versions, ...rest } = stored
   if (!isFiles(files)) return undefined
   if (versions !== undefined && !(Array.isArray(versions) && versions.every((version) => isFiles(version?.files))))
     return undefined
+  const tasks = Array.isArray(passed) ? passed.filter((task) => typeof task === 'string') : []
   return {
     ...rest,
     files,
-    passed: Array.isArray(passed) ? passed.filter((task) => typeof task === 'string') : [],
+    passed: tasks,
+    digests: readDigests(tasks, digests),
     hints: typeof hints === 'object' && hints !== null ? hints : {},
+    ...(isFiles(helpers) && { helpers }),
     ...(isFiles(before) && { before }),
     ...(versions && { versions }),
   }

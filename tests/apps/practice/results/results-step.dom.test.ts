@@ -8,7 +8,7 @@ import { stubComponents } from '../../../ui/support/stub.ts'
 
 const tasks = ['send', 'relay', 'tune'].map((id) => ({ id, title: id, tier: id === 'tune' ? 'stretch' : 'core' }))
 const labs = [['01-a'], ['01-a-challenge', '01-a'], ['02-b'], ['02-b-challenge', '02-b'], ['03-c']].map(
-  ([id, challengeOf]) => ({ id, challengeOf, title: `Lab ${id}`, tasks, text: {} }),
+  ([id, challengeOf]) => ({ id, challengeOf, title: `Lab ${id}`, tasks, files: ['a.ts'], text: { outro: 'Try this' } }),
 )
 const scene = { columns: [{ value: 'copies', limit: 4 }], title: () => 'It spreads' }
 const pictureOf = (number: number) => ({
@@ -22,7 +22,10 @@ const pictureOf = (number: number) => ({
   }),
 })
 
-async function open(passed: string[], { lab = labs[2], predictions = [], failure = ref() } = {}) {
+async function open(
+  passed: string[],
+  { lab = labs[2], predictions = [], failure = ref(), outdated = undefined, isConfirmed = !outdated, code = '' } = {},
+) {
   const picture = pictureOf(8)
   const builtIn = pictureOf(2)
   mockModules({
@@ -38,8 +41,13 @@ async function open(passed: string[], { lab = labs[2], predictions = [], failure
     '/ui/pictures/PictureView.vue': [],
     '/ui/dashboard/DebriefPanel.vue': [],
   })
-  const labWork = { work: ref({ passed }), compileProblem: ref() }
-  const props = { lab, labWork, checks: { failure }, picture, drawer: {} }
+  const labWork = {
+    work: ref({ passed, files: { 'a.ts': code } }),
+    compileProblem: ref(),
+    outdated: ref(outdated),
+    isConfirmed: ref(isConfirmed),
+  }
+  const props = { lab, labWork, checks: { failure, isRunning: ref(false) }, picture, drawer: {} }
   return {
     picture,
     builtIn,
@@ -103,4 +111,39 @@ test("makes the wire lab's live run the next step", async () => {
   expect(page.get('.live-run p').text()).toBe(
     'A browser can’t open TCP connections. With Peerlab installed, back up any work in labs/06c-wire, download your code into that directory, and run:',
   )
+})
+
+const changed = { tasks: ['relay', 'tune'], reason: 'changed' }
+
+test.each([
+  ['current', {}, ['All 3 tasks pass', 'Download to submit']],
+  [
+    'outdated',
+    { outdated: changed },
+    [
+      'Your code has changed since the last check 2 tasks that passed earlier need another check.',
+      'Check all tasks Download to submit',
+    ],
+  ],
+  [
+    'from an earlier release',
+    { isConfirmed: false },
+    ['3 of 3 tasks passed earlier', 'Check all tasks Download to submit'],
+  ],
+])('claims only what is known about passes that are %s', async (_, options, texts) => {
+  const { page } = await open(['send', 'relay', 'tune'], options)
+  expect(textsOf(page, '.summary, .submit')).toEqual(texts)
+})
+
+test('the download and Explore stay reachable while a core task fails', async () => {
+  expect(textsOf((await open(['send'])).page, 'button')).toEqual(['Check all tasks', 'Download to submit', 'Explore'])
+})
+
+test('names the seed behind the score, and an imported file that the download lacks', async () => {
+  const code = "import './lost.ts'\nconst answers = { seed: 123456 }"
+  const { page } = await open(['send', 'relay'], { lab: { ...labs[2], assignsSeed: true }, code })
+  expect(textsOf(page, '.headline .note, .trouble')).toEqual([
+    'This score is for seed 123456. A class may require the seed that it assigned to you.',
+    strings.files.missing('02-b', ['./lost.ts']),
+  ])
 })

@@ -47,6 +47,18 @@ test('the stepper shows a new failure over an old pass, and completes the result
   expect(stepper.emitted('go').flat()).toEqual([-1, 0, 1, 2, 3])
 })
 
+test.each([
+  ['a new task', 2, ['passed', 'passed', 'to do']],
+  ['a task that has passed', 1, ['passed earlier', 'passed earlier', 'to do']],
+  ['the results', 3, ['passed earlier', 'passed earlier', 'to do']],
+])('after an edit, the stepper keeps its ticks only on the way to a new task: %s', (_, step, statuses) => {
+  const passed = ['send', 'relay']
+  const props = { lab, step, passed, outdated: { tasks: passed }, failed: [], isMenu: false }
+  expect(attributesOf(mount(LabStepper, { props }), 'a[title]', 'aria-label')).toEqual(
+    tasks.map(({ id }, i) => `${id}, ${statuses[i]}`),
+  )
+})
+
 test('the stepper marks a stretch task as failed on its own step, but not on the results', async () => {
   const stepper = mount(LabStepper, {
     props: { lab, step: 2, passed: ['send', 'relay'], failed: ['tune'], isMenu: false },
