@@ -19,6 +19,7 @@ const share = computed(() => {
 })
 const statusText = computed(() => {
   if (props.progress === undefined) return strings.overview.ready
+  if (props.progress.outdated) return describeOutdated(props.progress.outdated)
   if (props.isChallenge) return describeMedal(medalOf(medals.slice(0, props.progress.passed)))
   return strings.overview.progress(props.progress)
 })
@@ -31,9 +32,7 @@ const statusText = computed(() => {
       <rect v-if="share > 0" class="lab-share" x="0" y="0" :width="Math.max(16, 100 * share)" height="16" rx="8" />
     </svg>
     <svg v-else viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="8" r="7" /></svg>
-    <span
-      >{{ statusText }}<small v-if="progress?.outdated">{{ ` ${describeOutdated(progress.outdated)}` }}</small></span
-    >
+    <span>{{ statusText }}</span>
   </span>
 </template>
 
@@ -70,13 +69,6 @@ const statusText = computed(() => {
 
 .is-outdated .lab-share {
   fill: var(--idle);
-}
-
-small {
-  display: block;
-  color: var(--soft);
-  font-size: inherit;
-  font-weight: 400;
 }
 
 .lab-mark circle {

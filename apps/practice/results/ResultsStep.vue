@@ -46,6 +46,7 @@ const seedNote = computed(
     !outdated.value &&
     describeScoreSeed(work.value.files[lab.files[0]!]!),
 )
+const outdatedNote = computed(() => outdated.value && `${strings.results.outdated[outdated.value.reason]}.`)
 const missingNote = computed(() => describeMissing(lab.id, allFiles(work.value)))
 const downloadLab = (): void => void download(`peerlab-${lab.id}`, { [lab.id]: allFiles(work.value) })
 const postmortem = postmortemOf(lab)
@@ -91,7 +92,7 @@ const hasOpenPrediction = computed(() =>
         </span>
       </p>
       <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
-      <p class="soft note">{{ strings.results.practiceOnly }}</p>
+      <p class="soft note">{{ outdatedNote ?? strings.results.practiceOnly }}</p>
     </LabResults>
     <div v-else class="remaining">
       <h2>{{ strings.results.notYet }}</h2>
@@ -108,7 +109,7 @@ const hasOpenPrediction = computed(() =>
         </button>
       </p>
       <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
-      <p v-if="outdated" class="soft note">{{ `${strings.results.outdated[outdated.reason]}.` }}</p>
+      <p v-if="outdatedNote" class="soft note">{{ outdatedNote }}</p>
       <p v-if="seedNote" class="soft note">{{ seedNote }}</p>
       <PostmortemView v-if="postmortem" :postmortem="postmortem" :is-solved="false" />
     </div>
@@ -125,7 +126,7 @@ const hasOpenPrediction = computed(() =>
   display: flex;
   flex-wrap: wrap;
   align-items: center;
-  gap: 0 16px;
+  gap: 4px 16px;
 }
 .links {
   margin: 10px 0 4px;

@@ -56,7 +56,7 @@ test('marks the lab whose code has changed since it passed', async () => {
   }
   const stops = (await open()).findAll('.lab-stop')
   expect(stops.map((stop) => [stop.get('.lab-mark').text(), stop.classes('is-done')])).toEqual([
-    ['10 of 10 points code changed', false],
+    ['code changed', false],
     ['10 of 10 points', true],
   ])
 })
