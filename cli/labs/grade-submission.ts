@@ -13,7 +13,6 @@ import { passedTasks, type LabReport } from '../grading/report.ts'
 import { chooseWork, type ChosenWork, type NoWork, type PublicTests } from '../grading/submission/choose-work.ts'
 import { diskFolder } from '../grading/submission/entries.ts'
 import { scanSubmission } from '../grading/submission/scan.ts'
-import { isInPlace } from '../grading/submission/shortlist.ts'
 import { tryRemoveFolder } from '../shared/remove-folder.ts'
 import { labLanguage } from './languages/lab-language.ts'
 import { translateFailure } from './languages/translate.ts'
@@ -45,9 +44,9 @@ export async function gradeSubmission(
   const { work, grade } = await findWork(graders, manifest, submission)
   const report = await grade()
   if (work.missing !== undefined) return report
-  const isAnySeedAccepted = manifest.assignsSeed && submission.assignedSeeds === undefined
+  const statesSeed = graders.progress !== undefined && manifest.assignsSeed && submission.assignedSeeds === undefined
   const notes = [
-    ...(isAnySeedAccepted && report.score > 0 ? [describeScoreSeed(work.candidate.main.textOrEmpty)] : []),
+    ...(statesSeed && report.score > 0 ? [describeScoreSeed(work.candidate.main.textOrEmpty)] : []),
     ...(work.remarks.length > 0 ? [`Note: ${fullLine(work.remarks.join('; '))}.`] : []),
   ]
   return notes.length === 0 ? report : { ...report, languageNote: notes.join(' ') }
@@ -165,7 +164,7 @@ async function findWork(
 /** Whether this is the code that `lab check` would run. */
 function isCheckedCode(work: ChosenWork | NoWork, manifest: Manifest): boolean {
   const candidate = work.missing === undefined ? work.candidate : work.starter
-  return candidate?.language === labLanguage(manifest) && isInPlace(candidate, manifest)
+  return candidate?.language === labLanguage(manifest) && candidate.isInPlace
 }
 
 async function workIn(

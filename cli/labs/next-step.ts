@@ -105,7 +105,7 @@ export function changedLabLines(manifests: readonly Manifest[], progress: Progre
 export function describeProgress(manifest: Manifest, progress: LabProgress): string {
   const score = describeScore(manifest, progress)
   const outdated = outdatedPasses(manifest, progress)
-  return outdated === undefined ? score : `${score} earlier (${describeOutdated(outdated.reason)})`
+  return outdated === undefined ? score : `${score} (${describeOutdated(outdated.reason)})`
 }
 
 export function describeScore(manifest: Manifest, { passed }: LabProgress): string {

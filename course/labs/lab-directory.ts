@@ -4,23 +4,18 @@ import { join, sep } from 'node:path'
 import { fileKinds } from '../../shared/file-limits.ts'
 import { isFile } from '../../shared/list-files.ts'
 import { readText } from '../../shared/read-text.ts'
-import { choiceFile, languageOfFile, listFiles, type Language } from './language-files.ts'
+import { languageOfFile, listFiles, type Language } from './language-files.ts'
 import type { Manifest } from './manifest.ts'
 import { digestOf, unknownDigest } from './passes.ts'
 import { findProgram, type Program } from './program.ts'
 
 type LabCode = Pick<Manifest, 'files' | 'revision'>
 
-/**
- * Returns the digest of the code that a check would run, or {@link unknownDigest} if a file is unreadable.
- *
- * @param language defaults to the one that the student chose with `--lang`
- */
-export function digestOfDirectory(dir: string, lab: LabCode, language?: Language): string {
+/** Returns the digest of the code that a check would run, or {@link unknownDigest} if a file is unreadable. */
+export function digestOfDirectory(dir: string, lab: LabCode, language: Language = 'ts'): string {
   try {
-    const chosen = language ?? readInside(dir, choiceFile)?.trim().toLowerCase()
-    if (chosen !== 'rust' && chosen !== 'go') return digestOf(lab, readProgram(dir, lab).files)
-    const paths = listFiles(dir).filter((path) => languageOfFile(path) === chosen)
+    if (language === 'ts') return digestOf(lab, readProgram(dir, lab).files)
+    const paths = listFiles(dir).filter((path) => languageOfFile(path) === language)
     return digestOf(lab, Object.fromEntries(paths.map((path) => [path, readInside(dir, path) ?? ''])))
   } catch {
     return unknownDigest

@@ -29,11 +29,12 @@ export function findProgram(main: string, read: (path: string) => string | undef
 
 /** Works on tokens, so that it skips comments and accepts code with syntax errors. */
 function relativeImports(text: string): string[] {
-  if (!/['"]\./.test(text)) return [] // Most labs have a single file, and tokenizing them all would slow `lab list`.
+  if (!/['"`]\./.test(text)) return [] // Most labs have a single file, and tokenizing them all would slow `lab list`.
   const tokens = [...jsTokens(text)].filter(({ type }) => !/Space|Terminator|Comment/.test(type))
   return tokens.flatMap(({ type, value }, i) => {
     const previous = tokens[i - 1]?.value
     const isImport = previous === 'from' || previous === 'import' || tokens[i - 2]?.value === 'require'
-    return isImport && type === 'StringLiteral' && value[1] === '.' ? value.slice(1, -1) : []
+    const isLiteral = type === 'StringLiteral' || type === 'NoSubstitutionTemplate'
+    return isImport && isLiteral && value[1] === '.' ? value.slice(1, -1) : []
   })
 }

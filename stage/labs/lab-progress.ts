@@ -33,10 +33,16 @@ export function readLabProgress(workspace: string): WorkspaceProgress {
     const passes = isUntouchedLab(workspace, id) ? { passed: [] } : passesOf(id)
     return [
       id,
-      summarizeProgress(manifest, passes, () => digestOfDirectory(join(workspace, 'labs', id), manifest)),
+      summarizeProgress(manifest, passes, () => readDigest(join(workspace, 'labs', id), manifest, passes)),
     ] as const
   })
   return { isReadable: true, labs: Object.fromEntries(labs) }
+}
+
+/** We don't know the lab's language, but switching clears its passes, so it's the one whose files have passed. */
+function readDigest(dir: string, manifest: Manifest, { digests = {} }: Passes): string {
+  const current = (['ts', 'rust', 'go'] as const).map((language) => digestOfDirectory(dir, manifest, language))
+  return current.find((digest) => Object.values(digests).includes(digest)) ?? current[0]!
 }
 
 /** Returns undefined if the file exists but is corrupt. */

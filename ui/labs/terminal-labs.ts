@@ -22,7 +22,10 @@ export async function sendBrowserProgress(site: string, lab: string, passed: rea
 }
 
 /**
- * A student can work on a lab in the browser or in a terminal, so use the progress record that has more passing tasks.
+ * A student can work on a lab in the browser or in a terminal, so use the progress record that has more passing tasks,
+ * or else the one that's current.
  */
-export const bestProgress = (one: LabProgress, other?: LabProgress): LabProgress =>
-  other !== undefined && other.passed > one.passed ? other : one
+export function bestProgress(one: LabProgress, other?: LabProgress): LabProgress {
+  if (other?.passed === one.passed) return one.outdated ? other : one
+  return other !== undefined && other.passed > one.passed ? other : one
+}

@@ -43,7 +43,7 @@ const seedNote = computed(
   () =>
     lab.assignsSeed &&
     work.value.passed.length > 0 &&
-    !outdated.value &&
+    isConfirmed.value &&
     describeScoreSeed(work.value.files[lab.files[0]!]!),
 )
 const outdatedNote = computed(() => outdated.value && `${strings.results.outdated[outdated.value.reason]}.`)

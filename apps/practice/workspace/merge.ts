@@ -102,12 +102,12 @@ function merge(base: SharedWork, ours: SharedWork, theirs: SharedWork): Merge {
   const ourChanges = changedFiles(base.files, ours.files)
   const theirChanges = changedFiles(base.files, theirs.files)
   const overwritten = Object.keys(changedFiles(ours.files, theirChanges))
-  const ourNewDigests = overwritten.length > 0 ? {} : changedFiles(base.digests ?? {}, ours.digests ?? {})
+  const ourNewDigests = Object.entries(ours.digests ?? {}).filter(([task, digest]) => digest !== base.digests?.[task])
   const merged = {
     files: { ...ours.files, ...theirChanges },
     // Our results say nothing about code that we haven't seen.
     passed: overwritten.length > 0 ? theirs.passed : mergeSets(base.passed, ours.passed, theirs.passed),
-    digests: { ...ours.digests, ...theirs.digests, ...ourNewDigests },
+    digests: { ...ours.digests, ...theirs.digests, ...Object.fromEntries(overwritten.length > 0 ? [] : ourNewDigests) },
     hints: mergeNumbers(Math.max, base.hints, ours.hints, theirs.hints),
     guesses: mergeNumbers((ourGuess) => ourGuess, base.guesses, ours.guesses, theirs.guesses),
   }

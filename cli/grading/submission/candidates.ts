@@ -1,3 +1,4 @@
+import { posix } from 'node:path'
 import { LabProblem } from '../../../compiler/labs/lab-file.ts'
 import { isPartName } from '../../../course/labs/parts.ts'
 import { formatNumber } from '../../shared/format.ts'
@@ -11,6 +12,8 @@ import {
   languages,
   languagesOf,
   mainFileOf,
+  rootFilesOf,
+  workFileOf,
   type Language,
   type SourceFile,
 } from '../languages/language.ts'
@@ -33,6 +36,8 @@ export interface Candidate {
   readonly writtenAt: number
   /** Whether all of the lab's files are unchanged starters. */
   readonly isStarter: boolean
+  /** Whether it's what `lab check` would run in this directory, without a renamed copy of any file. */
+  readonly isInPlace: boolean
 }
 
 export interface Search {
@@ -84,7 +89,14 @@ export function findCandidates(all: readonly CodeFile[], manifest: Manifest, ext
         if (!used.some((file) => labFiles.includes(file))) continue
         try {
           const isUnchanged = isStarterLayout(layout, manifest, language, files)
-          candidates.push({ language, main, used, ...readLayout(layout, manifest, language), isStarter: isUnchanged })
+          candidates.push({
+            language,
+            main,
+            used,
+            ...readLayout(layout, manifest, language),
+            isStarter: isUnchanged,
+            isInPlace: isInPlace(main, layout, manifest, language),
+          })
         } catch (error) {
           if (!(error instanceof LabProblem)) throw error
           problems.push(error.message)
@@ -169,6 +181,14 @@ function isStarterLayout(
     )
   const [main] = used.values()
   return isCompiledStarter(main!.content.text, manifest, language)
+}
+
+function isInPlace(main: CodeFile, { used }: Layout, manifest: Manifest, language: Language): boolean {
+  const mainDir = posix.dirname(workFileOf(manifest, language))
+  return (
+    rootFilesOf(manifest, language).some((name) => main.path === posix.join(mainDir, name)) &&
+    [...used].every(([path, file]) => file === main || file.path === main.folder + path)
+  )
 }
 
 function readLayout(

@@ -48,7 +48,7 @@ export interface NoWork {
 
 /** All but `prefersInPlace` are the instructor's answers to earlier questions. */
 export interface ChoiceOptions {
-  /** For a student's own lab directory, whose backups they won't submit. See `isInPlace()`. */
+  /** For a student's own lab directory, whose backups they won't submit. See {@link Candidate.isInPlace}. */
   readonly prefersInPlace?: boolean | undefined
   /** If any candidates include one of these files, only those count. */
   readonly selected?: readonly CodeFile[]

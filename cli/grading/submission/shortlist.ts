@@ -1,7 +1,6 @@
-import { posix } from 'node:path'
 import { formatNames } from '../../shared/format-names.ts'
 import type { Manifest } from '../lab/manifest.ts'
-import { choiceFile, languageNames, mainFileOf, rootFilesOf, workFileOf } from '../languages/language.ts'
+import { choiceFile, languageNames, mainFileOf } from '../languages/language.ts'
 import { isCrateRoot, type Candidate } from './candidates.ts'
 import type { CodeFile } from './code-file.ts'
 import { copyNumber, isCompiled, isNamedAfter, isNameVariant } from './name-variants.ts'
@@ -16,7 +15,7 @@ export interface Shortlist {
 /**
  * Drops duplicates, and the candidates that the student has ruled out with a newer attempt or with `language.txt`.
  *
- * @param prefersInPlace whether a candidate that {@link isInPlace} rules out those that aren't
+ * @param prefersInPlace whether a candidate that's in place rules out those that aren't
  */
 export function shortlist(
   all: readonly Candidate[],
@@ -35,7 +34,7 @@ export function shortlist(
       return reason === undefined
     })
 
-  const inPlace = prefersInPlace ? all.filter((each) => isInPlace(each, manifest)) : []
+  const inPlace = prefersInPlace ? all.filter(({ isInPlace }) => isInPlace) : []
   const own = inPlace.length > 0 ? inPlace : all
   const ownFiles = new Set(own.flatMap(({ used }) => used))
   const copies = new Set(all.flatMap(({ used }) => used.filter((file) => !ownFiles.has(file)).map(({ path }) => path)))
@@ -56,17 +55,6 @@ export function shortlist(
   const ordered = inPreferredOrder(selected, manifest)
   const candidates = ordered.filter((each) => ordered.find((other) => isSameProgram(each, other)) === each)
   return { candidates, remarks: [...remarks] }
-}
-
-/** Whether a candidate is what `lab check` runs in this directory, as opposed to a copy of one of its files. */
-export function isInPlace({ language, main, used, files }: Candidate, manifest: Manifest): boolean {
-  if (language !== 'ts')
-    return rootFilesOf(manifest, language).some(
-      (name) => main.path === posix.join(workFileOf(manifest, language), '..', name),
-    )
-  const hasOwnPath = (file: CodeFile): boolean =>
-    files.some(({ path, text }) => path === file.path && text === file.textOrEmpty)
-  return main.path === manifest.files[0] && used.every(hasOwnPath)
 }
 
 function isSameProgram(a: Candidate, b: Candidate): boolean {

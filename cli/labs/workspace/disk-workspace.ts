@@ -22,6 +22,7 @@ import { saveStarters } from '../../grading/lab/starter.ts'
 import { languageNames } from '../../grading/languages/language.ts'
 import { workspaceRoot } from '../../shared/project.ts'
 import { labLanguage } from '../languages/lab-language.ts'
+import { currentDigest } from '../outdated.ts'
 import { ProgressFile } from '../progress.ts'
 import { backUp } from './back-up.ts'
 import { encodeEdit, hasLegacyEncoding } from './encode-edit.ts'
@@ -46,7 +47,7 @@ export class DiskWorkspace implements LabWorkspace {
       return { kind: 'failed', reason: messageOf(error) }
     }
     try {
-      this.#saveProgress(manifest, change.work)
+      this.#saveProgress(manifest, change.work, current.work.passed)
       return { kind: 'written' }
     } catch (error) {
       return { kind: 'written', progressError: messageOf(error) }
@@ -91,8 +92,17 @@ export class DiskWorkspace implements LabWorkspace {
     }
   }
 
-  #saveProgress({ id: lab, tasks }: Manifest, { passed, digests, hints, guesses = {} }: SharedWork): void {
-    const knownPassed = tasks.map(({ id }) => id).filter((id) => passed.includes(id))
+  #saveProgress(
+    manifest: Manifest,
+    { passed, digests, hints, guesses = {} }: SharedWork,
+    shown: readonly string[],
+  ): void {
+    const { id: lab, tasks } = manifest
+    // A snapshot of the starter hides the saved passes. They come back with their code, as when a reset is undone.
+    const saved = this.#progress.saved(lab)
+    const hidden = saved.passed.filter((id) => !shown.includes(id))
+    const restored = hidden.filter((id) => saved.digests?.[id] === currentDigest(manifest))
+    const knownPassed = tasks.map(({ id }) => id).filter((id) => passed.includes(id) || restored.includes(id))
     this.#progress.update(lab, (before) => ({
       ...before,
       passed: knownPassed,

@@ -93,7 +93,8 @@ test.each([
   ['grade ping', ['This score is for seed 123456. A class may require the seed that it assigned to you.']],
   ['lab list', ['This score is for seed 123456. A class may require the seed that it assigned to you.']],
   ['grade ping --student ada', []],
-])('"%s" names the seed of a score unless it required the assigned one', async (command, lines) => {
+  ['grade ping --format github-classroom', []],
+])('"%s" names the seed only where a class may still require another', async (command, lines) => {
   const manifest = { ...JSON.parse(readFileSync('labs/ping/manifest.json', 'utf8')), assignsSeed: true }
   writeFiles(workspace, {
     'labs/ping/manifest.json': JSON.stringify(manifest),
@@ -102,4 +103,13 @@ test.each([
   fakeGrader()
   await runCli('grade ping')
   expect((await runCli(command)).out.match(/This score.*/g) ?? []).toEqual(lines)
+})
+
+test("a student's own grade uses their helper, and not a better copy beside it", async () => {
+  writeFiles('labs/ping', { 'ping.ts': "import './helper.ts'", 'helper.ts': 'broken', 'helper (1).ts': 'solved' })
+  fakeGrader(({ folder }) => (readFileSync(join(folder, 'helper.ts'), 'utf8') === 'broken' ? failure : {}))
+  expect((await runCli('grade ping')).out.split('\n').slice(0, 2)).toEqual([
+    'ping  80 of 100 points',
+    "Note: graded the lab's own files, and skipped helper (1).ts.",
+  ])
 })

@@ -8,8 +8,9 @@ import { nextLab } from '../../../cli/labs/next-step.ts'
 import { ProgressFile } from '../../../cli/labs/progress.ts'
 import { labsFolder } from '../../../cli/grading/lab/lab-folders.ts'
 import { saveBrowserProgress } from '../../../course/labs/browser-progress.ts'
+import { digestOfDirectory } from '../../../course/labs/lab-directory.ts'
 import { readLabProgress } from '../../../stage/labs/lab-progress.ts'
-import { gossip } from '../support/class.ts'
+import { gossip, writeFiles } from '../support/class.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
 let dir: string
@@ -114,6 +115,15 @@ describe('stored results for an untouched starter', () => {
     progress.update('03-gossip', (before) => before)
     edit('03-gossip/gossip.ts')
     expect(progress.of('03-gossip').passed).toEqual(['deliver'])
+  })
+
+  test("the server compares a pass in Rust with the student's Rust files", () => {
+    const labDir = join(dir, 'labs', '03-gossip')
+    writeFiles(labDir, { 'rust/src/gossip.rs': 'mine' })
+    progress.record('03-gossip', ['deliver'], digestOfDirectory(labDir, gossip, 'rust'))
+    expect(readLabProgress(dir).labs['03-gossip'].outdated).toBeUndefined()
+    edit('03-gossip/rust/src/gossip.rs')
+    expect(readLabProgress(dir).labs['03-gossip'].outdated).toBe('changed')
   })
 
   test('count if the student works in another language', () => {

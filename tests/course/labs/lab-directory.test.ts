@@ -9,7 +9,7 @@ import { createTempDir } from '../../support/temp-dir.ts'
 const lab = { files: ['a.ts'], tasks: [{ id: 'send' }] }
 const code = {
   'a.ts': "import { b } from /* mine */ './lib/b'\n// import './old.ts'\nArray.from('./old.ts')\n",
-  'lib/b.ts': "export * from '../a.js'\nrequire('./c.json')",
+  'lib/b.ts': "export * from '../a.js'\nrequire(`./c.json`)",
   'lib/c.json': '1',
   'old.ts': 'unused',
   'rust/src/a.rs': 'mod b;',
@@ -30,10 +30,10 @@ test.each([
   ['a Rust module', 'rust', { 'rust/src/b.rs': '' }, 'changed'],
   ['TypeScript and build output beside Rust', 'rust', { 'a.ts': '', 'rust/target/a.rs': '' }, undefined],
 ])('after a change to %s, a pass in %s is out of date only if its code was affected', (_, language, edits, reason) => {
-  const dir = directoryWith({ ...code, 'language.txt': language })
-  const passes = { passed: ['send'], digests: { send: digestOfDirectory(dir, lab) } }
+  const dir = directoryWith(code)
+  const passes = { passed: ['send'], digests: { send: digestOfDirectory(dir, lab, language) } }
   writeFiles(dir, edits)
-  expect(findOutdated(lab, passes, () => digestOfDirectory(dir, lab))?.reason).toBe(reason)
+  expect(findOutdated(lab, passes, () => digestOfDirectory(dir, lab, language))?.reason).toBe(reason)
 })
 
 test.each([

@@ -118,6 +118,7 @@ function openStudent(modules) {
     checkAllTasks: () => checkInBrowser(1),
     receiveVerdict: () => pendingVerdicts.shift()?.(),
     finishCheck: () => pendingVerdicts.splice(0).forEach((receive) => receive()),
+    backUpHelper: (text) => save('helper (1).ts', text),
     checkInTerminal: () => run('lab check one'),
     grade: () => run('grade one'),
     gradeDuringSave: (text) => run('grade one', { before: () => steps.save(text) }),
@@ -174,10 +175,11 @@ test('a task is shown as passing only on code that passed it, and a check counts
     const sync = ['stopTyping', 'sync', 'sync']
     try {
       for (const [name, text] of chosen) await take(name, text)
-      // Showing no passes at all would satisfy the above, so we also solve the lab, make an edit, and undo it.
-      for (const name of ['finishCheck', ...sync, 'type', ...sync, ...finalCheck, ...sync])
+      // Showing no passes at all would satisfy the above, so we also solve the lab, and undo an edit and a reset.
+      for (const name of ['finishCheck', 'saveHelper', ...sync, 'type', ...sync, ...finalCheck, ...sync])
         await take(name, 'send relay')
       for (const text of ['broken', 'send relay']) for (const name of ['type', ...sync]) await take(name, text)
+      for (const name of ['reset', ...sync, 'undo', ...sync]) await take(name)
       expect([student.inBrowser().passing, student.inTerminal().passing]).toEqual([ids.toSorted(), ids.toSorted()])
     } finally {
       student.close()
