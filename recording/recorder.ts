@@ -57,6 +57,8 @@ export class Recorder implements Observer {
   /** The peers that a test plays. The simulator treats them as crashed, but we draw them as idle. */
   readonly #scripted: ReadonlySet<number>
   #isOver = false
+  /** False for a run that was cut off or threw an error. */
+  #isComplete = false
   #time = 0
   /**
    * The nodes that had events in this step, possibly with repeats. A user action or scenario command can affect any
@@ -128,7 +130,8 @@ export class Recorder implements Observer {
   step(slice = Infinity, onSlice?: () => void): boolean {
     const { run } = this
     const { nextTime } = run
-    if (this.#isOver || nextTime === Infinity) return false
+    this.#isComplete = this.#isOver || nextTime === Infinity
+    if (this.#isComplete) return false
     this.#touched.length = 0
     this.#touchedAll = this.#actionTimes.has(nextTime)
     this.#isOver = run.finish({ until: nextTime, slice, onSlice }) === 'over'
@@ -213,10 +216,16 @@ export class Recorder implements Observer {
    * @param remark a note to show with the recording
    */
   finish(code?: string, remark?: string): RecordingData {
-    this.#sample()
     this.#inspections.snapshot(this.#time)
     const { run } = this
+    const history = run.world.history?.() ?? null
+    const { formula } = run.world.curves(200)
+    // Some metrics depend on the clock, which the terminal advances to the scenario's duration before it reads them.
+    if (this.#isComplete) run.finish()
+    this.#sample()
     const { simulation } = run.session
+    // A canceled timer or a lost packet can cause a step after the last event, which the player never reaches.
+    const latestSampleTime = this.#isComplete ? simulation.lastEventTime : Infinity
     const { topology } = simulation
     // With dynamic links, the topology only lists each node's initial contacts.
     const hasDynamicLinks = run.world.peers !== undefined
@@ -241,13 +250,13 @@ export class Recorder implements Observer {
       packets: withSortedArrivals(toArrays(this.#packets)),
       changes: toArrays(this.#changes),
       samples: {
-        time: this.#sampleTimes.take(),
+        time: this.#sampleTimes.take().map((time) => Math.min(time, latestSampleTime)),
         values: Object.fromEntries([...this.#sampleValues].map(([name, column]) => [name, column.take()])),
       },
       log: { ...toArrays(this.#log), kind: this.#logKinds, text: this.#logTexts },
       inspections: this.#inspections.take(),
-      history: run.world.history?.() ?? null,
-      formula: run.world.curves(200).formula,
+      history,
+      formula,
       remarks,
     }
   }

@@ -120,6 +120,24 @@ describe('Recording', () => {
     expect(new Recording(data).measureAt('time', data.end)).toBe(run.world.measures()['time'])
   })
 
+  test.each([
+    ['its last step has no event', { scenario: 'search', seed: 1 }],
+    ['a metric changes between its last event and its duration', { scenario: 'peer-scoring', seed: 1 }],
+  ])("ends with the terminal's metrics when %s", (_, spec) => {
+    const run = new Run(spec)
+    run.finish()
+    const recording = new Recording(recordRun(spec).data)
+    const shown = run.scenario.measures.map(({ name }) => [name, recording.measureAt(name, recording.data.end)])
+    expect(Object.fromEntries(shown)).toEqual(run.world.measures())
+  })
+
+  test("doesn't continue a run that was cut off", () => {
+    const recorder = new Recorder({ scenario: 'gossip', seed: 1 })
+    recorder.step()
+    const { events } = recorder.run.session.simulation
+    expect(recorder.finish().events).toBe(events)
+  })
+
   test("ends with the run's metrics, fingerprint, and packet count", () => {
     fc.assert(
       fc.property(specs, (spec) => {
