@@ -67,12 +67,16 @@ function withGuards(source: string, guards: readonly Insertion[], limitMs: numbe
 /**
  * The code that times one execution of a loop. A gap between two checks counts for a second at most, so that pausing in
  * a debugger or closing the laptop's lid doesn't stop the loop. Only a slow loop pays for the stack trace.
+ *
+ * It takes `now` from the prototype, because `simulate()` and `run --check` wrap the instance's to catch code that reads
+ * the real clock, and would blame the author for our calls.
  */
 const timerSource = (limitMs: number): string => `
 function ǂtimeLoop(location) {
-  let previous = globalThis.performance.now(), elapsed = 0, limit = ${limitMs}
+  const clock = globalThis.performance, read = Object.getPrototypeOf(clock)?.now ?? clock.now
+  let previous = read.call(clock), elapsed = 0, limit = ${limitMs}
   return function check() {
-    const now = globalThis.performance.now()
+    const now = read.call(clock)
     elapsed += Math.min(now - previous, 1000)
     previous = now
     if (elapsed < limit) return

@@ -1,7 +1,9 @@
 /* oxlint-disable no-restricted-globals, no-restricted-properties, peerlab/no-restricted-syntax -- These calls are the subject. */
+import { runInThisContext } from 'node:vm'
 import { drawKeyPair, sign } from '@peerlab/engine'
 import { simulate } from '@peerlab/engine/testing'
 import { expect, test } from 'vitest'
+import { guardLoops } from '../../../compiler/scenarios/guard-loops.ts'
 import { captureWarnings } from './capture-warnings.ts'
 
 /** Passes its host to a function when it starts. */
@@ -52,6 +54,19 @@ test('a fixed date, a signature, and console output get no warning', () => {
   }
   simulate(Caller, { links: 'a', options: { call } }).run()
   expect(warnings()).toEqual([])
+})
+
+test.each([
+  ['nothing', '', []],
+  ['performance.now()', 'performance.now()', ['performance.now() at sum.js:2']],
+  ['Date.now()', 'Date.now()', ['Date.now() at sum.js:2']],
+])("a guarded loop that calls %s is warned about that, and not about the guard's clock", (_, body, expected) => {
+  captureWarnings()
+  const source = `() => { for (let i = 0; i < 100; i++)\nif (i === 99) { ${body} } }`
+  const call = runInThisContext(guardLoops(source, 'sum.js'), 'sum.js')
+  const network = simulate(Caller, { links: 'a', options: { call } })
+  network.run()
+  expect(network.diagram().match(/(?<=called ).+(?=, which)/g) ?? []).toEqual(expected)
 })
 
 test('the globals are restored after a handler throws', () => {
