@@ -16,7 +16,7 @@ describe('ClassState', () => {
   const foreign =
     "wasn't created by Peerlab.\n" +
     describeRecovery('/no-backups/class.sqlite') +
-    '\nBefore you use your own copy or start over, move this file and any journal out of the way, or choose another directory with --out.'
+    '\nTo start over, move this file and any journal out of the way, or choose another directory with --out.'
   const newer = 'is from a newer version of Peerlab.\nUpdate Peerlab, and run this command again.'
   it.each([
     ["has another application's tables", 'CREATE TABLE own (a)'],
