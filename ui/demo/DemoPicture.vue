@@ -21,9 +21,12 @@ const props = defineProps<{
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
 const viewsOf = inject(viewsKey, () => [])
-const views = computed(() =>
-  viewsOf(props.player.spec.value.scenario)?.filter(({ id, isUnlisted }) => !isUnlisted || id === props.view),
-)
+const views = computed(() => {
+  const { scenario, lab } = props.player.spec.value
+  return viewsOf(scenario)
+    ?.filter(({ id, isUnlisted }) => !isUnlisted || id === props.view)
+    .filter(({ isBuiltInOnly }) => !isBuiltInOnly || lab === undefined)
+})
 const selectedId = ref(props.view)
 /** A slide can switch views on a click step, which lets the presenter reveal hidden information. */
 watch(

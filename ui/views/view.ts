@@ -16,6 +16,8 @@ export interface View {
   readonly leastWidth?: number
   /** True for a view that needs a slide's `viewProps`, and so has a button only in a beat that selects it. */
   readonly isUnlisted?: boolean
+  /** True for a view that would misdescribe a student's code, and so is hidden in a run of a lab. */
+  readonly isBuiltInOnly?: boolean
 }
 
 /** Maps each scenario to its views. The first is the default. */

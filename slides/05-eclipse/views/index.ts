@@ -13,7 +13,8 @@ export const views: Views = {
   eclipse: [
     { id: 'victim', label: 'victim’s view', component: victimTables },
     { id: 'truth', label: 'true owners', component: truth },
-    { id: 'countermeasures', label: 'countermeasures', component: countermeasures },
+    // Its switches don't show the countermeasures that a student's code has chosen.
+    { id: 'countermeasures', label: 'countermeasures', component: countermeasures, isBuiltInOnly: true },
     {
       id: 'dials',
       label: 'dials',

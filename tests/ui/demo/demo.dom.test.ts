@@ -1,8 +1,9 @@
 /** Tests the player's controls and panels, with workers that respond only when the test tells them to. */
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
-import { h } from 'vue'
+import { h, ref } from 'vue'
 import { record } from '../../../recording/record.ts'
+import DemoPicture from '../../../ui/demo/DemoPicture.vue'
 import { clock, strings } from '../../../ui/player/strings.ts'
 import { button, click, pass, pressKey, settle } from '../support/page.ts'
 import { pageWithWorkers } from '../support/workers.ts'
@@ -39,6 +40,16 @@ test("a formula's predicted value is hidden until the run has started, so that i
   expect(page.get('.demo-costs dd').text()).not.toContain('%')
   await page.get('.scrubber').setValue(4000)
   expect(page.get('.demo-costs dd').text()).toContain('%')
+})
+
+test.each([
+  ['the built-in code', undefined, ['first view', 'second view', 'built-in view']],
+  ['a lab', '00-hello', ['first view', 'second view']],
+])('a run of %s offers only the views that describe it', (_, lab, labels) => {
+  mockViews([...views, { ...views[0], id: 'built-in', label: 'built-in view', isBuiltInOnly: true }])
+  const player = { spec: ref({ scenario: 'hello', lab }) }
+  const picture = mount(DemoPicture, { props: { player, active: true } })
+  expect(picture.findAll('.views button').map((each) => each.text())).toEqual(labels)
 })
 
 test('a new seed keeps the changed parameters and rewinds the timeline', async () => {
