@@ -57,7 +57,6 @@ function expectMention(lab: string, text: string): void {
 /** The edits that the READMEs ask for, by the words that ask for them. */
 const edits: Readonly<Record<string, readonly [before: string, after: string]>> = {
   'Math.min(...wanted)': ['random.pick(rarest)', 'Math.min(...wanted)'],
-  'add each of the other four': ["['testBeforeEvict']", "['testBeforeEvict', 'banUnsolicited']"],
   'leave the last slot empty': ['[...best, this.#host.random.pick(others)]', 'best'],
   'take the lowest piece': ['holders(a) - holders(b)', 'a - b'],
 }
@@ -131,6 +130,8 @@ test.each(labs.filter((lab) => commandsOf(lab).length > 0))(
 /** Chosen before any comparison ran on them. If one fails, change the experiment, and not these seeds. */
 const otherSeeds = [101, 102, 103, 104, 105]
 
+const odds = 'restarts the attacker would win'
+
 type Comparison = [lab: string, run: number, metric: string, direction: 'rises' | 'falls', from: string, to: string]
 
 /** `run` is the index of a command in the README, and `from` and `to` are changes to it, as in {@link vary}. */
@@ -158,12 +159,15 @@ const comparisons: Comparison[] = [
   ['04-partitions', 0, 'reversed payments', 'falls', '', 'records=set'],
   ['04-partitions', 0, 'double-spent coins', 'rises', '', 'records=set'],
   ['04-partitions', 0, 'messages', 'rises', 'after restart, size=6 earlier=300', 'after split, size=6 earlier=300'],
-  ['05-eclipse', 0, 'restarts the attacker would win', 'falls', 'after nothing', 'after choose'],
-  ['05-eclipse', 0, 'restarts the attacker would win', 'falls', 'after dead', 'after choose'],
+  ['05-eclipse', 0, odds, 'falls', 'after nothing', 'after choose'],
+  ['05-eclipse', 0, odds, 'falls', 'after dead', 'after choose'],
   ['05-eclipse', 0, 'tried addresses captured', 'falls', 'after choose', 'after choose, perGroup=72'],
   ['05-eclipse', 1, 'tried addresses captured', 'falls', 'after choose', 'after test'],
-  ['05-eclipse', 1, 'restarts the attacker would win', 'falls', 'after choose', 'after test'],
-  ['05-eclipse', 1, 'restarts the attacker would win', 'rises', 'after test', 'after test, add each of the other four'],
+  ['05-eclipse', 1, odds, 'falls', 'after choose', 'after test'],
+  ['05-eclipse', 1, odds, 'falls', 'after test, honest=12', 'after test, honest=12, moreOutgoing=true'],
+  ['05-eclipse', 1, odds, 'falls', 'honest=12', 'honest=12, moreOutgoing=true'],
+  ['05-eclipse', 1, odds, 'rises', 'after test, honest=12', 'after test, honest=12, banUnsolicited=true'],
+  ['05-eclipse', 2, odds, 'falls', '', 'banUnsolicited=true'],
   ['06a-multiaddr', 0, 'successful dials', 'rises', 'after dial', ''],
   ['06a-multiaddr', 0, 'successful dials', 'falls', '', 'without=tls'],
   ['06a-multiaddr', 0, 'successful dials', 'falls', '', 'impostor=true'],
@@ -228,12 +232,16 @@ describe('the results that the text promises', () => {
   })
 
   test('05-eclipse: the figures for the starter and for the core tasks are those of their runs', async () => {
-    const odds = 'restarts the attacker would win'
     const starter = await vary('05-eclipse', 0, 'after nothing')
     const core = await vary('05-eclipse', 1, 'after choose')
     expectMention('05-eclipse', `With the starter, it's ${100 * starter[odds]!}%`)
     const percentOf = (metric: string) => `${Math.round(100 * core[metric]!)}%`
     expectMention('05-eclipse', `about ${percentOf('tried addresses captured')} and ${percentOf(odds)}`)
+  })
+
+  test("05-eclipse: the figures for Bitcoin 0.9.3 are those of the built-in node's runs", async () => {
+    const percentWith = async (changes: string) => Math.round(1000 * (await vary('05-eclipse', 2, changes))[odds]!) / 10
+    expectMention('05-eclipse', `from ${await percentWith('')}% to ${await percentWith('banUnsolicited=true')}%`)
   })
 
   test('07-nat: the second run takes eight latencies', async () => {
