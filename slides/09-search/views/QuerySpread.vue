@@ -79,16 +79,18 @@ const callouts = computed(() => {
     { marks: skipped, text: 'not queried', tone: 'idle', x: 0, y: height, anchor: 'start' },
     { marks: duplicates, text: 'duplicate', tone: 'bad', x: width, y: height, anchor: 'end' },
   ] as const
-  return corners.flatMap(({ marks, ...corner }) => calloutTo(marks, corner))
+  // A line to a small mark beside a holder would seem to point at the holder.
+  const isClear = ({ x, y }: Point): boolean =>
+    holders.every((each) => Math.hypot(each.x - x, each.y - y) > 4.5 * r.value)
+  return corners.flatMap(({ marks, ...corner }) =>
+    calloutTo(marks.some(isClear) ? marks.filter(isClear) : marks, corner),
+  )
 })
 const marksOf = (points: readonly Point[], tone: 'good' | 'bad', radius: number): string =>
   points.map(({ x, y }) => mark(tone, x, y, radius)).join('')
 </script>
 
 <template>
-  <FigureCallout v-for="{ text, ...callout } of callouts" :key="text" v-bind="callout"
-    ><tspan>{{ text }}</tspan></FigureCallout
-  >
   <path class="queries" :d="picture.lines" :stroke-width="r / 2" />
   <path class="link" :d="marksOf(picture.skipped, 'good', r - 1)" />
   <path
@@ -98,6 +100,10 @@ const marksOf = (points: readonly Point[], tone: 'good' | 'bad', radius: number)
   />
   <path class="fill-bad" :d="marksOf(picture.duplicates, 'bad', r)" />
   <path class="fill-good" :d="marksOf(picture.holders, 'good', 2 * r + 2)" />
+  <!-- Drawn over the marks, so that a line doesn't seem to end at the first mark that it crosses. -->
+  <FigureCallout v-for="{ text, ...callout } of callouts" :key="text" v-bind="callout"
+    ><tspan>{{ text }}</tspan></FigureCallout
+  >
   <FigureNode tone="special" :x="width / 2" :y="height / 2" :r="9" />
   <text class="of-special bold-text requester" :x="width / 2" :y="height / 2 + 30" text-anchor="middle">you</text>
   <text v-if="queries.length === maxQueries" class="soft-text" :y="height"
