@@ -49,9 +49,10 @@ const score = computed(() => {
       >
         {{ strings.drawers[name] }}
       </button>
-      <span class="soft score"
-        >{{ score }}<small v-if="outdated">{{ ` ${describeOutdated(outdated.reason)}` }}</small></span
-      >
+      <span class="soft score">
+        <span>{{ score }}</span>
+        <small v-if="outdated">{{ ` ${describeOutdated(outdated.reason)}` }}</small>
+      </span>
     </div>
     <slot name="actions" />
   </header>

@@ -54,7 +54,7 @@ export const strings = {
     stretch: 'stretch',
     results: 'Results',
     status: { open: 'to do', passed: 'passed', outdated: 'passed earlier', failed: 'failed' },
-    marks: { open: '', passed: ' ✓', outdated: ' (passed earlier)', failed: ' ✗' },
+    marks: { open: '', passed: ' ✓', outdated: '', failed: ' ✗' },
     position: (index: number, count: number) => `Task ${index + 1} of ${count}`,
     start: (index: number) => (index === 0 ? 'Start task 1' : `Continue with task ${index + 1}`),
     next: 'Next task',

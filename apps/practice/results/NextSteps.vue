@@ -70,6 +70,7 @@ h3 {
   font-size: 23px;
 }
 a {
+  flex: none;
   padding: 11px 22px;
   font-size: 18px;
 }

@@ -29,14 +29,14 @@ const { lab, labWork, checks } = defineProps<{
 }>()
 
 const { work, code, outdated, isConfirmed } = labWork
-const { isRunning, current, failure } = checks
+const { isRunning, isOutdated, current, failure } = checks
 const challenge = labs.find(({ challengeOf }) => challengeOf === lab.id)
 const openTask = computed(() => lab.tasks.findIndex(({ id }) => !work.value.passed.includes(id)))
 const isCoreDone = computed(() => passesCore(lab, work.value.passed))
-/** A stretch task that's left is no error. Its own step explains why it fails. */
+/** A stretch task that's left is no error, and its own step explains why it fails. Nor is a failure of earlier code. */
 const trouble = computed(() => {
   const isStretch = lab.tasks.some(({ id, tier }) => id === failure.value?.task && tier === 'stretch')
-  return isCoreDone.value && isStretch ? undefined : failure.value
+  return isOutdated.value || (isCoreDone.value && isStretch) ? undefined : failure.value
 })
 const checkLabel = computed(() => (isRunning.value ? strings.checks.working(current.value) : strings.results.checkAll))
 const seedNote = computed(

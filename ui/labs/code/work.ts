@@ -161,7 +161,7 @@ export function parseWork(text: string): Work | undefined {
     ...rest,
     files,
     passed: tasks,
-    digests: readDigests(tasks, digests),
+    ...(digests !== undefined && { digests: readDigests(tasks, digests) }),
     hints: typeof hints === 'object' && hints !== null ? hints : {},
     ...(isFiles(helpers) && { helpers }),
     ...(isFiles(before) && { before }),

@@ -47,7 +47,13 @@ async function open(
     outdated: ref(outdated),
     isConfirmed: ref(isConfirmed),
   }
-  const props = { lab, labWork, checks: { failure, isRunning: ref(false) }, picture, drawer: {} }
+  const props = {
+    lab,
+    labWork,
+    checks: { failure, isRunning: ref(false), isOutdated: ref(outdated !== undefined) },
+    picture,
+    drawer: {},
+  }
   return {
     picture,
     builtIn,
@@ -133,6 +139,11 @@ test.each([
 ])('claims only what is known about passes that are %s', async (_, options, texts) => {
   const { page } = await open(['send', 'relay', 'tune'], options)
   expect(textsOf(page, '.summary, .submit')).toEqual(texts)
+})
+
+test('drops a failure once the code has changed', async () => {
+  const { page } = await open(['send'], { failure: ref({ heading: 'Failed', message: 'Why' }), outdated: changed })
+  expect(textsOf(page, '[role=alert], .note')).toEqual(['Your code has changed since the last check.'])
 })
 
 test('the download and Explore stay reachable while a core task fails', async () => {
