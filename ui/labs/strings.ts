@@ -23,6 +23,7 @@ export const strings = {
     ].join(' '),
     namespace: (name: string) =>
       `Namespace "${name}" contains values, which the browser editor can’t compile. Move them to the top level of the file.`,
+    json: (file: string) => `The browser editor can’t import ${file}. Check this lab with “npx peerlab lab watch”.`,
     workerFailed: 'Couldn’t start the checks in this browser.',
   },
 }

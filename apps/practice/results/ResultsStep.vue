@@ -33,7 +33,7 @@ const { isRunning, isOutdated, current, failure } = checks
 const challenge = labs.find(({ challengeOf }) => challengeOf === lab.id)
 const openTask = computed(() => lab.tasks.findIndex(({ id }) => !work.value.passed.includes(id)))
 const isCoreDone = computed(() => passesCore(lab, work.value.passed))
-/** A stretch task that's left is no error, and its own step explains why it fails. Nor is a failure of earlier code. */
+/** Leaves out a failure of earlier code, and that of a remaining stretch task, which its own step explains. */
 const trouble = computed(() => {
   const isStretch = lab.tasks.some(({ id, tier }) => id === failure.value?.task && tier === 'stretch')
   return isOutdated.value || (isCoreDone.value && isStretch) ? undefined : failure.value

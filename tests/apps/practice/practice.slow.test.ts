@@ -232,6 +232,11 @@ describe('compile()', () => {
     ])
   })
 
+  test('points to the terminal for a JSON helper, instead of calling it invalid', () => {
+    const { faults } = compile({ 'a.ts': "import './b.json'", 'b.json': '{ "b": 1 }' })
+    expect(faults.map(strings.checks.compileError)).toEqual([strings.checks.json('b.json')])
+  })
+
   test.each(['namespace A { export const b = 1 }', 'export namespace A.B { namespace C { f() } }'])(
     'rejects a namespace that contains values: %s',
     (code) => expect(compile({ 'a.ts': code }).faults).toMatchObject([{ message: strings.checks.namespace('A') }]),

@@ -70,6 +70,7 @@ function parseSource(text: string): ReturnType<typeof parse> {
 
 /** Validates with Babel's parser, because Sucrase accepts a lot of invalid code and gives poor error messages. */
 function findErrors(file: string, text: string, files: Files): CompileError[] {
+  if (file.endsWith('.json')) return [{ file, line: 0, column: 1, at: 0, message: strings.checks.json(file) }]
   try {
     const { errors, program } = parseSource(text)
     if (errors?.length) return errors.map((error) => toCompileError(file, error))
