@@ -98,7 +98,9 @@ async function runPage(
 ): Promise<void> {
   for (const typed of blocksIn(page, 'sh').flatMap(({ text }) => commandsIn(text))) {
     const words = typed.map((word) => word.replace(/^~/, () => dir))
-    if (words[0] === 'cp' && words[1] === '-a') copyDirectory(words[2]!, words[3]!, { preserveTimestamps: true })
+    // The backup goes to another disk, which is outside this test's directory.
+    const isCopy = words[0] === 'cp' && words[1] === '-a' && words[3]!.startsWith(dir)
+    if (isCopy) copyDirectory(words[2]!, words[3]!, { preserveTimestamps: true })
     const args = peerlabArguments(words)
     if (args === undefined) continue
     const { code, stdout, stderr } = await call(args, { cwd })
