@@ -123,6 +123,15 @@ describe('Recording', () => {
   test.each([
     ['its last step has no event', { scenario: 'search', seed: 1 }],
     ['a metric changes between its last event and its duration', { scenario: 'peer-scoring', seed: 1 }],
+    [
+      'a crash is the next event after the last node connects',
+      {
+        scenario: 'bootstrap',
+        seed: 22,
+        parameters: { size: 9, target: 2, joining: 8000, duration: 12_000 },
+        actions: [{ time: 8700, input: { action: 'crash', with: { node: 3 } } }],
+      },
+    ],
   ])("ends with the terminal's metrics when %s", (_, spec) => {
     const run = new Run(spec)
     run.finish()

@@ -48,8 +48,9 @@ export function bootstrapWorld({ parameters: values, seed, simulate }: ScenarioC
     simulation.addRule({ name: 'slow node', judge: ({ from }) => (roles[from] === 'slow' ? slowDelay : pass) })
   const links = new PeerLinks(size, addresses)
   const measures = new BootstrapMeasures(simulation, { roles, arrivals }, links)
-  simulation.observe(links)
+  // `measures` records an event's outcome when the next event starts, so it must run before a crash clears any links.
   simulation.observe(measures)
+  simulation.observe(links)
   const gone = arrivals.flatMap((arrival, node) => (arrival === Infinity ? [node] : []))
   if (gone.length > 0) simulation.schedule(0, 'gone', () => gone.forEach((node) => void simulation.crash(node)))
 
