@@ -21,6 +21,7 @@ export const releases = [
   '455c8c8',
   'd317648',
   '910d66a',
+  'e9de7b4',
 ]
 
 /** The contents of a lab's files, by name. */
