@@ -11,7 +11,7 @@ const { labs } = defineProps<{
   label: string
   isQuiet?: boolean
 }>()
-const emit = defineEmits<{ load: [files: FilesByLab]; trouble: [message: string] }>()
+const emit = defineEmits<{ load: [files: FilesByLab, warning: string]; trouble: [message: string] }>()
 const input = ref<HTMLInputElement>()
 
 async function read(): Promise<void> {
@@ -19,9 +19,11 @@ async function read(): Promise<void> {
   if (file === undefined) return
   const { name } = file
   try {
-    const found = unpack(name, new Uint8Array(await file.arrayBuffer()), labs)
-    if (Object.keys(found).length > 0) emit('load', found)
-    else emit('trouble', strings.files.notFound(name, labs.map(({ files }) => files[0]).join(' or ')))
+    const tooLarge: string[] = []
+    const found = unpack(name, new Uint8Array(await file.arrayBuffer()), labs, (path) => tooLarge.push(path))
+    const warning = tooLarge.length === 0 ? '' : strings.files.tooLarge(tooLarge)
+    if (Object.keys(found).length > 0) emit('load', found, warning)
+    else emit('trouble', warning || strings.files.notFound(name, labs.map(({ files }) => files[0]).join(' or ')))
   } catch {
     emit('trouble', strings.files.unreadable(name))
   } finally {

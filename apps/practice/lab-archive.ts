@@ -1,5 +1,7 @@
 /** Lab files, keyed by lab ID. They're exported in the layout that `peerlab grade` and `peerlab class` expect. */
 import { strToU8, unzipSync, zipSync } from 'fflate'
+import { codeFile } from '../../compiler/labs/source-rules.ts'
+import { findProgram } from '../../course/labs/program.ts'
 import { decodeText } from '../../shared/decode-text.ts'
 import type { Files } from '../../ui/labs/code/labs.ts'
 
@@ -23,29 +25,47 @@ export function pack(labs: FilesByLab): Uint8Array<ArrayBuffer> {
 }
 
 /**
- * Extracts lab files from a ZIP archive or a single file. Like the grader, it accepts the paths `<file>`,
- * `<lab>/<file>`, and `labs/<lab>/<file>`. The last two forms may also be inside one wrapper directory.
+ * Extracts lab files, and the helpers that they import, from a ZIP archive or a single file. Like the grader, it accepts
+ * the paths `<file>`, `<lab>/<file>`, and `labs/<lab>/<file>`. The last two forms may also be inside one wrapper directory.
+ *
+ * @param onTooLarge receives the path of each code file that's left out because of its size
  */
-export function unpack(name: string, bytes: Uint8Array, labs: readonly LabFiles[]): FilesByLab {
-  const found: Record<string, Record<string, string>> = {}
-  const entries = name.toLowerCase().endsWith('.zip') ? unzip(bytes) : { [name]: bytes }
-  for (const [path, content] of Object.entries(stripWrapperDir(entries))) {
-    const [, folder, fileName = ''] = /^(?:(?:labs\/)?([^/]+)\/)?([^/]+)$/.exec(path) ?? []
+export function unpack(
+  name: string,
+  bytes: Uint8Array,
+  labs: readonly LabFiles[],
+  onTooLarge?: (path: string) => void,
+): FilesByLab {
+  const found: Record<string, Files> = {}
+  const entries = name.toLowerCase().endsWith('.zip') ? unzip(bytes, onTooLarge) : { [name]: bytes }
+  const sources = Object.keys(entries).filter((path) => path.endsWith('.ts'))
+  const wrapper = findWrapperDir(sources)
+  for (const path of sources) {
+    const [, folder, fileName = ''] = /^(?:(?:labs\/)?([^/]+)\/)?([^/]+)$/.exec(path.slice(wrapper.length)) ?? []
     const lab = labs.find(({ id, files }) => files.includes(fileName) && (folder === undefined || folder === id))
-    if (lab !== undefined) (found[lab.id] ??= {})[fileName] = decodeText(content).text
+    if (lab === undefined) continue
+    const { files } = findProgram(fileName, (each) => {
+      const content = entries[path.slice(0, -fileName.length) + each]
+      return content && decodeText(content).text
+    })
+    found[lab.id] = { ...found[lab.id], ...files }
   }
   return found
 }
 
-function unzip(bytes: Uint8Array): Record<string, Uint8Array> {
-  return unzipSync(bytes, { filter: ({ name, originalSize }) => name.endsWith('.ts') && originalSize <= maxFileBytes })
+function unzip(bytes: Uint8Array, onTooLarge?: (path: string) => void): Record<string, Uint8Array> {
+  return unzipSync(bytes, {
+    filter({ name, originalSize }) {
+      if (!codeFile.test(name) || /(?:^|\/)(?:node_modules|__MACOSX)\//.test(name)) return false
+      if (originalSize > maxFileBytes) onTooLarge?.(name)
+      return originalSize <= maxFileBytes
+    },
+  })
 }
 
-/** Strips the wrapper directory that many archives have. A lab's own directory doesn't count as a wrapper. */
-function stripWrapperDir(entries: Record<string, Uint8Array>): Record<string, Uint8Array> {
-  const paths = Object.keys(entries)
+/** Returns the wrapper directory that many archives have, or ''. A lab's own directory doesn't count as a wrapper. */
+function findWrapperDir(paths: readonly string[]): string {
   const [top = ''] = /^[^/]+\//.exec(paths[0] ?? '') ?? []
-  const isWrapper = top !== '' && paths.every((path) => path.startsWith(top) && path.slice(top.length).includes('/'))
-  if (!isWrapper || top === 'labs/') return entries
-  return Object.fromEntries(paths.map((path) => [path.slice(top.length), entries[path]!]))
+  const isWrapper = paths.every((path) => path.startsWith(top) && path.slice(top.length).includes('/'))
+  return isWrapper && top !== 'labs/' ? top : ''
 }

@@ -71,8 +71,6 @@ export const strings = {
   results: {
     summary: (passed: number, all: number) =>
       passed < all ? `${passed} of ${all} tasks pass` : all === 1 ? 'The task passes' : `All ${all} tasks pass`,
-    passedEarlier: (passed: number, all: number) =>
-      `${passed} of ${all} ${all === 1 ? 'task' : 'tasks'} passed earlier`,
     outdated: {
       changed: 'Your code has changed since the last check',
       unchecked: 'This code hasn’t been checked yet',
@@ -121,6 +119,10 @@ export const strings = {
     unreadable: (name: string) => `Couldn’t read ${name} as a ZIP archive.`,
     missing: (lab: string, imports: readonly string[]) =>
       `Your ${lab} code imports ${imports.join(', ')}, which the download doesn’t include. Submit every file that it imports.`,
+    tooLarge: (paths: readonly string[]) => `Didn’t load ${paths.join(', ')}, because the limit for a file is 512 KiB.`,
+    helpersLeftOut: (lab: string, paths: readonly string[]) =>
+      `Didn’t load ${paths.join(', ')}, because this page can’t save helper files. Copy your helpers from the archive to labs/${lab}.`,
+    checkLab: (lab: string) => `Check ${lab}`,
     starter: 'Reset to starter',
     undo: 'Undo and restore my file',
     label: 'Files',

@@ -2,7 +2,7 @@ import { useEventListener } from '@vueuse/core'
 import { computed, onScopeDispose, ref } from 'vue'
 import { courseModules } from '../../slides/modules.ts'
 import { bestProgress, fetchTerminalProgress } from '../../ui/labs/terminal-labs.ts'
-import { download } from './files.ts'
+import { addLoaded, download } from './files.ts'
 import type { FilesByLab } from './lab-archive.ts'
 import { labs } from '../../ui/labs/code/labs.ts'
 import { siteAddress } from './run-place.ts'
@@ -54,30 +54,33 @@ export function useLabList() {
     }),
   )
 
-  function load(found: FilesByLab): void {
+  function load(found: FilesByLab, archiveWarning: string): void {
+    const warnings = [archiveWarning]
     const labsByResult = { loaded: [] as string[], replaced: [] as string[], skipped: [] as string[] }
     for (const { id, starter } of labs.filter((lab) => lab.id in found)) {
       const work = withStarter(workStore.read(id), starter)
-      const files = { ...work.files, ...found[id] }
+      const { files, helpers, warning } = addLoaded({ id, starter }, work, found[id]!)
+      warnings.push(warning)
       // An archive of the whole course contains the starter code for every lab that the student hasn't worked on.
       if (haveSameText(files, starter)) {
         labsByResult.skipped.push(id)
         continue
       }
       const updated = replaceFiles(work, files, starter)
-      workStore.write(id, updated)
+      workStore.write(id, { ...updated, helpers })
       labsByResult.loaded.push(id)
       if (updated.before === work.files) labsByResult.replaced.push(id)
     }
     isSaved.value = workStore.unsavedLabs.length === 0
     statusText.value = (['loaded', 'replaced', 'skipped'] as const)
       .flatMap((kind) => (labsByResult[kind].length === 0 ? [] : strings.list[kind](labsByResult[kind])))
+      .concat(warnings.filter(Boolean))
       .join(' ')
   }
 
-  function downloadAll(): void {
+  async function downloadAll(): Promise<void> {
     const files = Object.entries(readAllWork()).map(([lab, work]) => [lab, allFiles(work)] as const)
-    statusText.value = download('peerlab-labs', Object.fromEntries(files))
+    statusText.value = await download('peerlab-labs', Object.fromEntries(files))
   }
 
   return { workByLab, statusText, isSaved, rows, load, downloadAll }

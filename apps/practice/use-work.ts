@@ -1,7 +1,8 @@
 import { useEventListener } from '@vueuse/core'
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import { planParts, type CompletedFile } from '../../course/labs/parts.ts'
-import { areConfirmed, findOutdated } from '../../course/labs/passes.ts'
+import { findOutdated } from '../../course/labs/passes.ts'
+import { findProgram } from '../../course/labs/program.ts'
 import { isReleasedStarter } from '../../course/labs/released-starters.ts'
 import type { Compiled } from '../../ui/labs/code/compile.ts'
 import { Compiler } from '../../ui/labs/code/compiler.ts'
@@ -145,9 +146,13 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   }
 
   /** Replaces the files that have these names, and keeps the current files in the version history. */
-  function replace(files: Files): void {
+  function replace(files: Files, helpers = work.value.helpers): void {
     // A sync's notice says what's in the editor, which is about to change.
-    save((latest) => ({ ...replaceFiles(latest, { ...latest.files, ...files }, lab.starter), syncNotice: undefined }))
+    save((latest) => ({
+      ...replaceFiles(latest, { ...latest.files, ...files }, lab.starter),
+      helpers,
+      syncNotice: undefined,
+    }))
   }
 
   function undo(): void {
@@ -186,11 +191,10 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
     work,
     isSaved,
     notice,
+    uncheckedLabs: course.filter(({ id }) => parts.unchecked.includes(id)),
     source,
     isStarter,
     outdated: computed(() => findOutdated(lab, work.value, () => digest.value)),
-    /** False if a pass is outdated, or comes from a release that stored no digests. */
-    isConfirmed: computed(() => areConfirmed(lab, work.value, digest.value)),
     compiled,
     code,
     compileProblem: computed(() => compiled.value.faults.map(strings.checks.compileError)[0]),
@@ -216,5 +220,7 @@ function completedFile(id: string, course: readonly Lab[]): CompletedFile | unde
   if (lab === undefined || work === undefined || work.isUntouched) return undefined
   const text = work.files[lab.files[0]!]
   if (text === undefined || !lab.tasks.every((task) => work.passed.includes(task.id))) return undefined
-  return { text, isConfirmed: areConfirmed(lab, work, digestOfWork(lab, work)) }
+  const files = allFiles(work)
+  const hasHelpers = Object.keys(findProgram(lab.files[0]!, (path) => files[path]).files).length > 1
+  return { text, hasHelpers, isConfirmed: findOutdated(lab, work, () => digestOfWork(lab, work)) === undefined }
 }

@@ -23,7 +23,8 @@ export function listLabs({ out, plain }: Context): void {
     out.isTerminal ? wrap(text, Math.max(20, out.columns - indent.length)).join(`\n${indent}`) : text
   for (const manifest of manifests) {
     const labProgress = progress.bestOf(manifest.id)
-    const passes = isComplete(manifest, labProgress) && outdatedPasses(manifest, labProgress) === undefined
+    const keepsTick = labProgress.digests === undefined || outdatedPasses(manifest, labProgress) === undefined
+    const passes = isComplete(manifest, labProgress) && keepsTick
     const symbol = statusSymbol({ status: passes ? 'passed' : 'missing' }, out, plain).replace('missing:', 'open:')
     const { id, title, minutes, tasks } = manifest
     const isChallenge = manifest.challengeOf !== undefined

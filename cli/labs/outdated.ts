@@ -13,8 +13,9 @@ export function currentDigest(manifest: Manifest): string {
   }
 }
 
-export function outdatedPasses(manifest: Manifest, passes: Passes): Outdated | undefined {
-  return findOutdated(manifest, passes, () => currentDigest(manifest))
+/** Results from the browser's own copy of a lab aren't about these files. */
+export function outdatedPasses(manifest: Manifest, passes: Passes & { isFromBrowser?: boolean }): Outdated | undefined {
+  return passes.isFromBrowser ? undefined : findOutdated(manifest, passes, () => currentDigest(manifest))
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Reads the code in a student's copy of a lab. It runs none of it. */
 import { realpathSync } from 'node:fs'
-import { join, sep } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 import { fileKinds } from '../../shared/file-limits.ts'
 import { isFile } from '../../shared/list-files.ts'
 import { readText } from '../../shared/read-text.ts'
@@ -14,7 +14,7 @@ type LabCode = Pick<Manifest, 'files' | 'revision'>
 /** Returns the digest of the code that a check would run, or {@link unknownDigest} if a file is unreadable. */
 export function digestOfDirectory(dir: string, lab: LabCode, language: Language = 'ts'): string {
   try {
-    if (language === 'ts') return digestOf(lab, readProgram(dir, lab).files)
+    if (language === 'ts') return digestOf(lab, readProgram(dir, lab.files[0]!))
     const paths = listFiles(dir).filter((path) => languageOfFile(path) === language)
     return digestOf(lab, Object.fromEntries(paths.map((path) => [path, readInside(dir, path) ?? ''])))
   } catch {
@@ -25,14 +25,42 @@ export function digestOfDirectory(dir: string, lab: LabCode, language: Language 
 /** Returns the files that the student has added and imported, or none if one is unreadable. */
 export function readHelpers(dir: string, lab: LabCode): Program['files'] {
   try {
-    return Object.fromEntries(Object.entries(readProgram(dir, lab).files).filter(([path]) => !lab.files.includes(path)))
+    return Object.fromEntries(
+      Object.entries(readProgram(dir, lab.files[0]!)).filter(([path]) => !lab.files.includes(path)),
+    )
   } catch {
     return {}
   }
 }
 
-function readProgram(dir: string, { files }: LabCode): Program {
-  return findProgram(files[0]!, (path) => readInside(dir, path))
+/** Returns each path that the lab's imports could refer to, so that a watcher also notices when one appears. */
+export function listImportedPaths(dir: string): string[] {
+  const paths: string[] = []
+  try {
+    const { files } = JSON.parse(readText(join(dir, 'manifest.json'))) as Manifest
+    readProgram(dir, files[0]!, (path) => paths.push(join(dir, path)))
+  } catch {
+    // An unreadable helper is already among the paths, so the watcher notices when it's fixed.
+  }
+  return paths
+}
+
+function readProgram(dir: string, main: string, onRead?: (path: string) => void): Program['files'] {
+  const files: Record<string, string> = {}
+  const roots = new Set([main])
+  for (const root of roots) {
+    const found = findProgram(root, (path) => {
+      onRead?.(path)
+      return readInside(dir, path)
+    }).files
+    Object.assign(files, found)
+    // The bundler resolves a linked file's imports from where the link points.
+    for (const path of Object.keys(found)) {
+      const target = relative(realpathSync(dir), realpathSync(join(dir, path))).replaceAll(sep, '/')
+      if (dirname(target) !== dirname(path)) roots.add(target)
+    }
+  }
+  return files
 }
 
 /** Like the bundler, this doesn't follow an import or a link out of the lab's directory. */

@@ -14,7 +14,7 @@ export interface Passes {
 /** The passes that can't be presented as current. */
 export interface Outdated {
   readonly tasks: readonly string[]
-  /** It's `unchecked` if the code may be the same, as when the lab has a new revision or a file is unreadable. */
+  /** It's `unchecked` if the code may be the same, as when a pass has no digest or the lab has a new revision. */
   readonly reason: 'changed' | 'unchecked'
 }
 
@@ -51,23 +51,21 @@ interface TaskList {
 }
 
 /**
- * Returns undefined if no pass is known to be out of date. A pass without a digest never is.
+ * Returns undefined if every pass is known to hold for the current code.
  *
- * @param readDigest returns the current code's digest. We only call it if there's one to compare it with.
+ * @param readDigest returns the current code's digest. We only call it if a task has passed.
  */
 export function findOutdated(lab: TaskList, passes: Passes, readDigest: () => string): Outdated | undefined {
   const { passed, digests = {} } = passes
-  const dated = lab.tasks.map(({ id }) => id).filter((id) => passed.includes(id) && digests[id] !== undefined)
-  if (dated.length === 0) return undefined
+  const done = lab.tasks.map(({ id }) => id).filter((id) => passed.includes(id))
+  if (done.length === 0) return undefined
   const current = readDigest()
-  const tasks = dated.filter((id) => current === unknownDigest || digests[id] !== current)
+  const tasks = done.filter((id) => current === unknownDigest || digests[id] !== current)
   if (tasks.length === 0) return undefined
-  return { tasks, reason: tasks.some((id) => haveOtherFiles(digests[id]!, current)) ? 'changed' : 'unchecked' }
-}
-
-/** Whether every task in `passed` is known to pass on the code with this digest. */
-export function areConfirmed({ tasks }: TaskList, { passed, digests = {} }: Passes, digest: string): boolean {
-  return digest !== unknownDigest && tasks.every(({ id }) => !passed.includes(id) || digests[id] === digest)
+  return {
+    tasks,
+    reason: tasks.some((id) => haveOtherFiles(digests[id] ?? unknownDigest, current)) ? 'changed' : 'unchecked',
+  }
 }
 
 /** Returns the words that go beside an outdated score. */

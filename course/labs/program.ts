@@ -1,40 +1,52 @@
 /** Finds the files that a TypeScript lab consists of, in a browser or in Node, without running or compiling them. */
-import jsTokens from 'js-tokens'
-import { resolveImport } from '../../compiler/labs/source-rules.ts'
+import { findImports, type FoundImport } from '../../compiler/labs/find-imports.ts'
+import { resolveImport, type LabImport } from '../../compiler/labs/source-rules.ts'
 
 export interface Program {
-  /** The main file and everything that it imports, directly or not, by path within the lab's directory. */
+  /**
+   * The main file and everything that it imports, directly or not, by path within the lab's directory. That's every
+   * file that the bundler reads, and those that are only imported for their types.
+   */
   readonly files: { readonly [path: string]: string }
-  /** The relative imports that match no file, as the student wrote them. */
-  readonly missing: readonly string[]
+  /**
+   * The relative imports that match no file, other than `import type`. Compiling removes more imports than that, so
+   * these only prove that a file is missing if `read` returns code whose types have been stripped.
+   */
+  readonly unresolved: readonly LabImport[]
 }
 
-/** @param read returns undefined if the lab has no such file */
+/** @param read is called once for each path that an import could refer to, and returns undefined if there's no such file */
 export function findProgram(main: string, read: (path: string) => string | undefined): Program {
+  const texts = new Map([[main, read(main)]])
+  const exists = (path: string): boolean => {
+    if (!texts.has(path)) texts.set(path, read(path))
+    return texts.get(path) !== undefined
+  }
   const files: Record<string, string> = {}
-  const missing = new Set<string>()
-  const paths = new Set([main])
-  for (const importer of paths) {
-    const text = read(importer)
+  const unresolved: LabImport[] = []
+  // The loop also visits the files that `exists` adds.
+  for (const [importer, text] of texts) {
     if (text === undefined) continue
     files[importer] = text
-    for (const specifier of relativeImports(text)) {
-      const path = resolveImport({ importer, specifier, isDynamic: false }, (each) => read(each) !== undefined)
-      if (path === undefined) missing.add(specifier)
-      else paths.add(path)
+    for (const { specifier, isOptional } of relativeImports(text)) {
+      const labImport = { importer, specifier, isDynamic: false }
+      if (resolveImport(labImport, exists) === undefined && !isOptional) unresolved.push(labImport)
     }
   }
-  return { files, missing: [...missing] }
+  return { files, unresolved }
 }
 
-/** Works on tokens, so that it skips comments and accepts code with syntax errors. */
-function relativeImports(text: string): string[] {
-  if (!/['"`]\./.test(text)) return [] // Most labs have a single file, and tokenizing them all would slow `lab list`.
-  const tokens = [...jsTokens(text)].filter(({ type }) => !/Space|Terminator|Comment/.test(type))
-  return tokens.flatMap(({ type, value }, i) => {
-    const previous = tokens[i - 1]?.value
-    const isImport = previous === 'from' || previous === 'import' || tokens[i - 2]?.value === 'require'
-    const isLiteral = type === 'StringLiteral' || type === 'NoSubstitutionTemplate'
-    return isImport && isLiteral && value[1] === '.' ? value.slice(1, -1) : []
-  })
+/** Choosing among a submission's files asks about the same texts many times. */
+const importsByText = new Map<string, readonly FoundImport[]>()
+const maxCachedTexts = 200
+
+function relativeImports(text: string): readonly FoundImport[] {
+  // Most labs have a single file, and tokenizing them all would slow `lab list`.
+  if (!/['"`](?:\.|\\[.xu\r\n])/.test(text)) return []
+  const imports =
+    importsByText.get(text) ??
+    findImports(text).filter(({ specifier, isDynamic }) => specifier.startsWith('.') && !isDynamic)
+  if (importsByText.size >= maxCachedTexts) importsByText.clear()
+  importsByText.set(text, imports)
+  return imports
 }

@@ -233,6 +233,7 @@ const filesWithStandIns: readonly string[] = [
   'ui/labs/audience-stats.ts',
   'ui/labs/code/browser-wording.ts',
   'ui/labs/code/compile.ts',
+  'ui/labs/code/find-imports.ts',
   'ui/player/use-overview.ts',
   'ui/views/network/painter.ts',
   'ui/views/sketch/run-events.ts',

@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import { contain } from '../../shared/contain.ts'
 import { readLabCode, type BundleFile, type LabCode } from '../../compiler/labs/lab-code.ts'
+import { listImportedPaths } from '../../course/labs/lab-directory.ts'
 import { progressFileIn, readLabProgress } from './lab-progress.ts'
 import { isLabEdited } from './is-lab-edited.ts'
 import { labEditedEntry } from '../protocol/lab-board.ts'
@@ -16,10 +17,17 @@ const pollIntervalMs = 300
 export function watchWorkspace(workspace: string, room: Room): () => void {
   const lastStates = new Map<string, string>()
   const files = new FileChangeDetector()
+  const importedPaths = new Map<string, readonly string[]>()
+  function stateOf(lab: string): string {
+    const dir = join(workspace, 'labs', lab)
+    const fingerprint = (): string => files.fingerprint([...filesIn(dir), ...(importedPaths.get(lab) ?? [])])
+    const state = fingerprint()
+    if (state === lastStates.get(labEntry(lab))) return state
+    importedPaths.set(lab, listImportedPaths(dir))
+    return fingerprint()
+  }
   const poll = contain('check the labs for changes', () => {
-    const labs = labsIn(workspace).map(
-      (lab) => [labEntry(lab), files.fingerprint(filesIn(join(workspace, 'labs', lab))), lab] as const,
-    )
+    const labs = labsIn(workspace).map((lab) => [labEntry(lab), stateOf(lab), lab] as const)
     // An edit makes a lab's passes outdated.
     const progress = [files.fingerprint([progressFileIn(workspace)]), ...labs.map(([, state]) => state)].join()
     const current = [[progressEntry, progress, undefined] as const, ...labs]
@@ -60,7 +68,7 @@ export function labsIn(workspace: string): readonly string[] {
   return entriesOf(join(workspace, 'labs'))
 }
 
-/** Lists a lab's source files in every language, and the file that selects the language. */
+/** Lists a lab's source files in every language, apart from helpers in subdirectories, and the file that selects the language. */
 function filesIn(lab: string): readonly string[] {
   const names = entriesOf(lab)
   const sourcesIn = (folder: string, extension: string, recursive: boolean): string[] =>

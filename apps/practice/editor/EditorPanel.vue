@@ -5,9 +5,10 @@ import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
 import { allFiles } from '../../../ui/labs/code/work.ts'
 import FilePicker from '../FilePicker.vue'
-import { download } from '../files.ts'
+import { addLoaded, download } from '../files.ts'
 import LabTabs from '../LabTabs.vue'
 import PopupMenu from '../PopupMenu.vue'
+import { linkTo } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
 import type { LabWork } from '../use-work.ts'
 import VersionList from '../VersionList.vue'
@@ -24,7 +25,7 @@ const { lab, labWork, task } = defineProps<{
   highlights: readonly LineHighlight[]
 }>()
 
-const { work, isSaved, notice, isStarter, compiled, change, replace, undo, deleteVersion } = labWork
+const { work, isSaved, notice, uncheckedLabs, isStarter, compiled, change, replace, undo, deleteVersion } = labWork
 const file = ref(lab.files[0]!)
 const editor = useTemplateRef('editor')
 const fileError = ref('')
@@ -40,14 +41,15 @@ async function openTask(): Promise<void> {
 }
 watch(() => task, openTask, { immediate: true })
 
-function load(files: Files): void {
-  fileError.value = ''
-  replace(files)
+function load(loaded: Files, archiveWarning = ''): void {
+  const { files, helpers, warning } = addLoaded(lab, work.value, loaded)
+  fileError.value = `${archiveWarning} ${warning}`.trim()
+  replace(files, helpers)
   void openTask()
 }
 
-function downloadFiles(name: string, files: Files): void {
-  fileError.value = download(name, { [lab.id]: allFiles({ ...work.value, files }) })
+async function downloadFiles(name: string, files: Files): Promise<void> {
+  fileError.value = await download(name, { [lab.id]: allFiles({ ...work.value, files }) })
 }
 
 function onChange(text: string): void {
@@ -102,7 +104,7 @@ defineExpose({
           :labs="[lab]"
           :label="strings.files.load"
           is-quiet
-          @load="load($event[lab.id]!)"
+          @load="(found, warning) => load(found[lab.id]!, warning)"
           @trouble="fileError = $event"
         />
         <button
@@ -117,6 +119,9 @@ defineExpose({
     </div>
     <p v-if="notice" class="trouble" role="alert">
       <span>{{ `${notice} ` }}</span>
+      <template v-for="each of uncheckedLabs" :key="each.id">
+        <a class="text-link" :href="linkTo(each, each.tasks.length)">{{ strings.files.checkLab(each.id) }}</a>{{ ' ' }}
+      </template>
       <button type="button" class="text-link" @click="notice = ''">{{ strings.files.dismiss }}</button>
     </p>
     <p v-if="!savedText" class="trouble" role="alert">{{ strings.files.notSaved }}</p>

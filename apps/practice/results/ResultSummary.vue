@@ -6,17 +6,14 @@ import type { Lab } from '../../../ui/labs/code/labs.ts'
 import StatusMark from '../steps/StatusMark.vue'
 import { strings } from '../strings.ts'
 
-const { lab, passed, isUndated } = defineProps<{
+const { lab, passed } = defineProps<{
   lab: Lab
   passed: readonly string[]
   outdated?: Outdated | undefined
-  /** Set if we can't tell which code passed, because an earlier release stored the results. */
-  isUndated?: boolean
 }>()
 
 const hasCore = lab.tasks.some(({ tier }) => tier !== 'stretch')
 const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id)).length)
-const describe = computed(() => (isUndated ? strings.results.passedEarlier : strings.results.summary))
 </script>
 
 <template>
@@ -25,8 +22,8 @@ const describe = computed(() => (isUndated ? strings.results.passedEarlier : str
     <span>{{ strings.results.needCheck(outdated.tasks.length) }}</span>
   </p>
   <p v-else class="summary is-current" role="status">
-    <StatusMark passed /><b>{{ describe(passCount, lab.tasks.length) }}</b>
-    <span v-if="hasCore && passCount < lab.tasks.length && !isUndated">{{ strings.results.coreDone }}</span>
+    <StatusMark passed /><b>{{ strings.results.summary(passCount, lab.tasks.length) }}</b>
+    <span v-if="hasCore && passCount < lab.tasks.length">{{ strings.results.coreDone }}</span>
   </p>
 </template>
 

@@ -1,5 +1,6 @@
 <!-- The lab's last step. Until the core tasks pass, it lists the ones that are left. The slot has the search. -->
 <script setup lang="ts">
+import { computedAsync } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import { describeScoreSeed } from '../../../course/labs/incident-seed.ts'
 import { labPredictions } from '../../../ui/labs/code/lab-predictions.ts'
@@ -28,7 +29,7 @@ const { lab, labWork, checks } = defineProps<{
   drawer: Drawer
 }>()
 
-const { work, code, outdated, isConfirmed } = labWork
+const { work, code, outdated } = labWork
 const { isRunning, isOutdated, current, failure } = checks
 const challenge = labs.find(({ challengeOf }) => challengeOf === lab.id)
 const openTask = computed(() => lab.tasks.findIndex(({ id }) => !work.value.passed.includes(id)))
@@ -43,11 +44,11 @@ const seedNote = computed(
   () =>
     lab.assignsSeed &&
     work.value.passed.length > 0 &&
-    isConfirmed.value &&
+    outdated.value === undefined &&
     describeScoreSeed(work.value.files[lab.files[0]!]!),
 )
 const outdatedNote = computed(() => outdated.value && `${strings.results.outdated[outdated.value.reason]}.`)
-const missingNote = computed(() => describeMissing(lab.id, allFiles(work.value)))
+const missingNote = computedAsync(() => describeMissing(lab.id, allFiles(work.value)))
 const downloadLab = (): void => void download(`peerlab-${lab.id}`, { [lab.id]: allFiles(work.value) })
 const postmortem = postmortemOf(lab)
 const revealed = ref<readonly string[]>([])
@@ -67,7 +68,7 @@ const hasOpenPrediction = computed(() =>
       @debug="drawer.debug"
     >
       <template #summary>
-        <ResultSummary v-bind="{ lab, outdated }" :passed="work.passed" :is-undated="!isConfirmed" />
+        <ResultSummary v-bind="{ lab, outdated }" :passed="work.passed" />
         <p v-if="seedNote" class="soft note">{{ seedNote }}</p>
       </template>
       <template v-if="labPredictions(lab.id).length > 0" #predictions>
@@ -85,7 +86,7 @@ const hasOpenPrediction = computed(() =>
           {{ strings.drawers.explore }}
         </button>
         <span class="submit">
-          <button v-if="!isConfirmed || isRunning" type="button" class="button" @click="checks.check()">
+          <button v-if="outdated || isRunning" type="button" class="button" @click="checks.check()">
             {{ checkLabel }}
           </button>
           <button type="button" class="text-link" @click="downloadLab">{{ strings.results.download }}</button>

@@ -9,13 +9,13 @@ import {
   parseIncidentSeed,
 } from '../../../course/labs/incident-seed.ts'
 import type { Manifest } from '../../../course/labs/manifest.ts'
-import { areConfirmed, type Passes } from '../../../course/labs/passes.ts'
+import type { Passes } from '../../../course/labs/passes.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { workspaceRoot } from '../../shared/project.ts'
-import { currentDigest } from '../outdated.ts'
+import { outdatedPasses } from '../outdated.ts'
 
 /** Returns the seed of this workspace's incidents. We save it so that the dashboard shows the same run every time. */
 export function getOrCreateStudentSeed(path = join(workspaceRoot, '.peerlab', 'incident-seed')): number {
@@ -56,8 +56,7 @@ export function seedNotice({ id, files }: Manifest): string[] {
 
 /** Returns a line that names the seed behind a current score, in a lab whose seed a class can assign. */
 export function seedOfScore(manifest: Manifest, passes: Passes): string[] {
-  if (!manifest.assignsSeed || passes.passed.length === 0 || !areConfirmed(manifest, passes, currentDigest(manifest)))
-    return []
+  if (!manifest.assignsSeed || passes.passed.length === 0 || outdatedPasses(manifest, passes) !== undefined) return []
   try {
     return [describeScoreSeed(readText(join(foldersOf(manifest.id).work, manifest.files[0]!)))]
   } catch {

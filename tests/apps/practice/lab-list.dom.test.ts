@@ -5,19 +5,22 @@ import { pack, unpack } from '../../../apps/practice/lab-archive.ts'
 import { strings } from '../../../apps/practice/strings.ts'
 import { digestOf } from '../../../course/labs/passes.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
+import { mockModules } from '../../ui/support/mock-modules.ts'
 import { captureDownloads, chooseFile, click, notifyStorageChange, settle } from '../../ui/support/page.ts'
 import { labs, mockPracticeSite } from '../../ui/support/practice.ts'
 
 const [alpha, beta] = labs
 
-async function open() {
+async function open(status = undefined) {
   mockPracticeSite()
+  mockModules({ '/apps/practice/workspace/connect.ts': { syncStatus: () => status } })
   return mount((await import('../../../apps/practice/LabList.vue')).default)
 }
 
 test("the lab list updates the student's points when a task passes in another browser tab", async () => {
   const page = await open()
-  localStorage.setItem(workStorageKey('alpha'), JSON.stringify({ files: alpha.starter, passed: ['receive'] }))
+  const digests = { receive: digestOf(alpha, { 'alpha.ts': alpha.starter['alpha.ts'] }) }
+  localStorage.setItem(workStorageKey('alpha'), JSON.stringify({ files: alpha.starter, passed: ['receive'], digests }))
   notifyStorageChange(workStorageKey('alpha'))
   await settle()
   expect(page.findAll('.lab-mark').map((mark) => mark.text())).toEqual(['7 of 10 points', '0 of 10 points'])
@@ -62,7 +65,10 @@ test('marks the lab whose code has changed since it passed', async () => {
 })
 
 test("the download has the workspace's helpers, and names an imported file that it lacks", async () => {
-  const files = { ...alpha.starter, 'alpha.ts': "import './lib/mine.ts'\nimport './lost.ts'" }
+  const files = {
+    ...alpha.starter,
+    'alpha.ts': "import './lib/mine.ts'\nimport './lost.ts'\nimport { Unused } from './types'",
+  }
   localStorage.setItem(workStorageKey('alpha'), JSON.stringify({ files, helpers: { 'lib/mine.ts': '// mine' } }))
   const page = await open()
   const downloads = captureDownloads()
@@ -70,4 +76,34 @@ test("the download has the workspace's helpers, and names an imported file that 
   const archive = unzipSync(new Uint8Array(await downloads[0].blob.arrayBuffer()))
   expect(Object.keys(archive)).toEqual(['alpha/alpha.ts', 'alpha/alpha-helper.ts', 'alpha/lib/mine.ts'])
   expect(page.get('[role=status]').text()).toBe(strings.files.missing('alpha', ['./lost.ts']))
+})
+
+const withHelpers = {
+  ...alpha.starter,
+  'alpha.ts': "import './lib/mine'",
+  'lib/mine.ts': "import type { Peer } from '../types.js'",
+  'types.ts': '// types',
+}
+
+test('Load takes back the helpers that Download wrote', async () => {
+  const page = await open()
+  await chooseFile(page, 'labs.zip', pack({ alpha: withHelpers }))
+  const downloads = captureDownloads()
+  await click(page, strings.list.download)
+  const [{ name, blob }] = downloads
+  expect(unpack(name, new Uint8Array(await blob.arrayBuffer()), labs)).toEqual({ alpha: withHelpers })
+})
+
+test.each([
+  [
+    "a workspace's page can't save",
+    { kind: 'linked' },
+    '',
+    strings.files.helpersLeftOut('alpha', ['lib/mine.ts', 'types.ts']),
+  ],
+  ['are too large', undefined, ' '.repeat(600_000), strings.files.tooLarge(['alpha/types.ts'])],
+])('Load names the helpers that %s', async (_, status, types, warning) => {
+  const page = await open(status)
+  await chooseFile(page, 'labs.zip', pack({ alpha: { ...withHelpers, 'types.ts': types } }))
+  expect(page.get('[role=status]').text()).toBe(`${strings.list.loaded(['alpha'])} ${warning}`)
 })

@@ -224,7 +224,10 @@ describe('compile()', () => {
       scripts: { 'a.ts': expect.stringContaining('?.d') },
       faults: [],
     })
-    const { faults } = compile({ 'a.ts': "import 'x/b.ts'", 'b.ts': `${'\n'.repeat(10)}let a, a, ${' '.repeat(10)}a` })
+    const { faults } = compile({
+      'a.ts': "import 'x/b.ts'; import './b.ts'",
+      'b.ts': `${'\n'.repeat(10)}let a, a, ${' '.repeat(10)}a`,
+    })
     expect(faults.map(({ file, message }) => [file, message.at(-1)])).toEqual([
       ['a.ts', 'y'],
       ['b.ts', '.'],

@@ -44,7 +44,7 @@ test('downloads the files as a ZIP archive, and revokes the object URL after 10 
   const downloads = captureDownloads()
   const revoke = vi.spyOn(URL, 'revokeObjectURL').mockReturnValue()
   const labs = { one: { 'a.ts': 'mine' } }
-  download('work', labs)
+  await download('work', labs)
   await pass(9999)
   const { name, blob: archive } = downloads[0]!
   expect(name).toBe('work.zip')

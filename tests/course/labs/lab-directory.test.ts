@@ -37,8 +37,8 @@ test.each([
 })
 
 test.each([
-  ['no digests', undefined, undefined],
-  ["only another task's digest", { renamed: 'x' }, undefined],
+  ['no digests', undefined, 'unchecked'],
+  ["only another task's digest", { renamed: 'x' }, 'unchecked'],
   ['a malformed digest', { send: 'x' }, 'unchecked'],
   ['a number for a digest', { send: 7 }, 'unchecked'],
   ['a list of digests', [], 'unchecked'],
@@ -55,4 +55,10 @@ test("helpers never include a file outside the lab's directory", () => {
   const root = directoryWith({ 'secret.ts': 'secret', 'lab/a.ts': main, 'lab/b.ts': 'mine' })
   symlinkSync(join(root, 'secret.ts'), join(root, 'lab', 'link.ts'))
   expect(readHelpers(join(root, 'lab'), lab)).toEqual({ 'b.ts': 'mine' })
+})
+
+test("a linked helper's imports resolve from where the link points, as in the bundler", () => {
+  const dir = directoryWith({ 'a.ts': "import './b.ts'", 'lib/b.ts': "import './c.ts'", 'lib/c.ts': 'needed' })
+  symlinkSync(join(dir, 'lib', 'b.ts'), join(dir, 'b.ts'))
+  expect(Object.keys(readHelpers(dir, lab))).toEqual(['b.ts', 'lib/b.ts', 'lib/c.ts'])
 })

@@ -2,10 +2,11 @@ import { parse } from '@babel/parser'
 import { transform } from 'sucrase'
 import type { CompileError } from './compile-error.ts'
 import { exposeState, exposeStateToDebugger } from '../../../compiler/labs/expose-state.ts'
+import { findImports } from '../../../compiler/labs/find-imports.ts'
 import { preventTailCalls } from '../../../compiler/labs/prevent-tail-calls.ts'
 import { reportLoops } from '../../../compiler/labs/report-loops.ts'
 import { importProblem, nestingProblem, resolveImport } from '../../../compiler/labs/source-rules.ts'
-import { findImports } from './find-imports.ts'
+import { findProgram } from '../../../course/labs/program.ts'
 import { findMissingExports } from './find-missing-exports.ts'
 import { findValueNamespaces } from './find-namespaces.ts'
 import type { Files } from './labs.ts'
@@ -17,16 +18,23 @@ export interface Compiled {
   /** The debugger's copy of `scripts`. */
   readonly debugScripts?: Files
   readonly faults: readonly CompileError[]
+  /** The relative imports that the code needs, but that match no file, as the student wrote them. */
+  readonly missing?: readonly string[]
   /** True if the compiler timed out or crashed, so the same files may compile on another attempt. */
   readonly isInterrupted?: boolean
 }
 
-/** Strips TypeScript types. Line numbers are preserved so that stack traces match the student's source. */
+/**
+ * Compiles the first file, and those that it needs at runtime. Line numbers are preserved so that stack traces match
+ * the student's source.
+ */
 export function compile(files: Files): Compiled {
-  const errors = Object.entries(files).flatMap(([file, text]) => findErrors(file, text, files))
-  const faults = errors.length > 0 ? errors : findMissingExports(files)
-  if (faults.length > 0) return { scripts: {}, faults }
-  const scripts = Object.entries(files).map(([file, text]) => [file, toScript(text)] as const)
+  const { files: modules, unresolved } = findProgram(Object.keys(files)[0]!, (path) => stripTypes(path, files[path]))
+  const errors = Object.keys(modules).flatMap((file) => findErrors(file, files[file]!, modules))
+  const faults = errors.length > 0 ? errors : findMissingExports(modules, files)
+  if (faults.length > 0)
+    return { scripts: {}, faults, missing: [...new Set(unresolved.map(({ specifier }) => specifier))] }
+  const scripts = Object.entries(modules).map(([file, code]) => [file, toScript(code)] as const)
   const instrument = (expose: (script: string) => string): Files =>
     Object.fromEntries(scripts.map(([file, script]) => [file, preventTailCalls(expose(script))]))
   return {
@@ -36,9 +44,20 @@ export function compile(files: Files): Compiled {
   }
 }
 
-function toScript(text: string): string {
-  const code = separateExports(text)
-  return transform(code, { transforms: ['typescript', 'imports'], disableESTransforms: true, production: true }).code
+/** This also removes the imports that are unused or only used as types. The bundler keeps those in JavaScript. */
+function stripTypes(file: string, text: string | undefined): string | undefined {
+  const keepUnusedImports = file.endsWith('js')
+  // Sucrase takes `export type { Peer }` for a use of the value, and would keep its import.
+  const code = text?.replaceAll(/^export type \{[^}]*\}(?!\s*from\b)/gm, (statement) => statement.replaceAll(/./g, ''))
+  try {
+    return code && transform(code, { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports }).code
+  } catch {
+    return text // `findErrors` has a better message.
+  }
+}
+
+function toScript(code: string): string {
+  return transform(separateExports(code), { transforms: ['imports'], disableESTransforms: true, production: true }).code
 }
 
 /**
@@ -52,7 +71,7 @@ function separateExports(text: string): string {
   let copiedUpTo = 0
   for (const statement of parseSource(text).program.body) {
     const declaration = statement.type === 'ExportNamedDeclaration' ? statement.declaration : undefined
-    if (declaration?.type !== 'VariableDeclaration' || declaration.declare) continue
+    if (declaration?.type !== 'VariableDeclaration') continue
     code += text.slice(copiedUpTo, statement.start!)
     copiedUpTo = statement.start!
     for (const { start, end } of declaration.declarations) {
@@ -69,7 +88,7 @@ function parseSource(text: string): ReturnType<typeof parse> {
 }
 
 /** Validates with Babel's parser, because Sucrase accepts a lot of invalid code and gives poor error messages. */
-function findErrors(file: string, text: string, files: Files): CompileError[] {
+function findErrors(file: string, text: string, modules: Files): CompileError[] {
   if (file.endsWith('.json')) return [{ file, line: 0, column: 1, at: 0, message: strings.checks.json(file) }]
   try {
     const { errors, program } = parseSource(text)
@@ -81,22 +100,22 @@ function findErrors(file: string, text: string, files: Files): CompileError[] {
     if (namespaces.length > 0)
       return namespaces.map(({ name, ...position }) => ({ file, ...position, message: strings.checks.namespace(name) }))
 
-    const [mainFile] = Object.keys(files)
-    const rejected = findImports(program).filter(
-      (found) => resolveImport({ importer: file, mainFile, ...found }, (path) => path in files) === undefined,
+    const [mainFile] = Object.keys(modules)
+    const rejected = findImports(modules[file]!).filter(
+      (found) =>
+        !found.isOptional &&
+        resolveImport({ importer: file, mainFile, ...found }, (path) => path in modules) === undefined,
     )
-    if (rejected.length === 0) return []
-    // The grader never sees imports that are unused or only used as types, because compiling removes them.
-    const remaining = findImports(parse(toScript(text), { sourceType: 'module', errorRecovery: true }).program)
-    return rejected
-      .filter(({ specifier }) => remaining.some((other) => other.specifier === specifier))
-      .map(({ line, column, at, ...found }) => ({
-        file,
-        line,
-        column,
-        at,
-        message: importProblem({ importer: file, ...found }),
-      }))
+    // Stripping types moves columns, so the positions have to come from the source.
+    return findImports(text)
+      .filter((found) =>
+        rejected.some((each) => each.specifier === found.specifier && each.isDynamic === found.isDynamic),
+      )
+      .map(({ at, ...found }) => {
+        const lines = text.slice(0, at).split('\n')
+        const position = { line: lines.length, column: lines.at(-1)!.length + 1, at }
+        return { file, ...position, message: importProblem({ importer: file, ...found }) }
+      })
   } catch (error) {
     return [toCompileError(file, error)]
   }

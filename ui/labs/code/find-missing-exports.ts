@@ -1,5 +1,4 @@
 import { parse } from '@babel/parser'
-import { transform } from 'sucrase'
 import { resolveImport } from '../../../compiler/labs/source-rules.ts'
 import type { CompileError } from './compile-error.ts'
 import type { Files } from './labs.ts'
@@ -10,10 +9,13 @@ type Statement = ReturnType<typeof parse>['program']['body'][number]
 /**
  * Finds imported names that their module doesn't export. The terminal's bundler rejects these, whereas Sucrase would
  * leave them undefined and cause an unrelated error later. All files must be syntactically valid.
+ *
+ * @param files the code without its types and unused imports
+ * @param sources the code as the student wrote it
  */
-export function findMissingExports(files: Files): CompileError[] {
+export function findMissingExports(files: Files, sources: Files): CompileError[] {
   const [mainFile] = Object.keys(files)
-  const modules = new Map(Object.entries(files).map(([file, text]) => [file, parseWithoutTypes(text)]))
+  const modules = new Map(Object.entries(files).map(([file, text]) => [file, statementsOf(text)]))
   return [...modules].flatMap(([file, statements]) =>
     statements.flatMap((statement) => {
       if (statement.type !== 'ImportDeclaration') return []
@@ -26,15 +28,13 @@ export function findMissingExports(files: Files): CompileError[] {
         const exists = library ? name in library : modules.get(target)?.some((other) => mayExport(other, name))
         if (exists !== false) return []
         const message = `No matching export in "${specifier}" for import "${name}"`
-        return [{ file, ...positionOf(each.local.name, files[file]!, each.loc!.end.line), message }]
+        return [{ file, ...positionOf(each.local.name, sources[file]!, each.loc!.end.line), message }]
       })
     }),
   )
 }
 
-/** This also removes the imports that are unused or only used as types. */
-function parseWithoutTypes(text: string): Statement[] {
-  const { code } = transform(text, { transforms: ['typescript'], disableESTransforms: true })
+function statementsOf(code: string): Statement[] {
   return parse(code, { sourceType: 'module', errorRecovery: true }).program.body
 }
 

@@ -9,7 +9,7 @@ import { isReleasedStarter } from '../../../course/labs/released-starters.ts'
 /** A student's work in one lab. Every field is part of the stored format. */
 export interface Work extends Passes {
   readonly files: Files
-  /** The files that the student has added to the workspace and imported, as of the last sync. */
+  /** The files that the student has added and imported, as of the last sync or loaded archive. */
   readonly helpers?: Files | undefined
   /** How many hints were shown, by task. */
   readonly hints: { readonly [task: string]: number }
@@ -61,9 +61,10 @@ function isUnflaggedStarter({ editedAt, files }: Work): boolean {
   return editedAt === undefined && Object.entries(files).every(([name, text]) => isReleasedStarter(name, text))
 }
 
-/** Returns the files that a check compiles and a download contains, starting with the main file. */
+/** Returns the lab's own files, starting with the main file, and the helpers that it imports. */
 export function allFiles({ files, helpers }: Pick<Work, 'files' | 'helpers'>): Files {
-  return { ...files, ...helpers }
+  if (helpers === undefined) return files
+  return { ...files, ...findProgram(Object.keys(files)[0]!, (path) => files[path] ?? helpers[path]).files }
 }
 
 export function digestOfWork(lab: Pick<Manifest, 'files' | 'revision'>, work: Work): string {

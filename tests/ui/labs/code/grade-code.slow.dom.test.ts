@@ -146,7 +146,7 @@ test('extractStudentFrames() extracts the student’s frames from V8, Firefox, a
     '    at hello.ts:7:8',
     '    at run (engine.ts:9:9)',
   ]
-  expect(extractStudentFrames(stack.join('\n'), codeOf('', { 'my-b.ts': '' })).split('\n')).toEqual(
+  expect(extractStudentFrames(stack.join('\n'), codeOf("import './my-b.ts'", { 'my-b.ts': '' })).split('\n')).toEqual(
     ['hello.ts:1:2', 'hello.ts:13:24', 'my-b.ts:5:6', 'hello.ts:7:8'].map((location) => `    at ${location}`),
   )
 })
