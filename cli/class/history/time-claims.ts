@@ -17,8 +17,15 @@ export function holdsTimeOf(holder: LabSubmission, upload: LabSubmission): boole
   if (hasGainedId && contentHash(holder) === contentHash(upload)) return false
   // We ask the instructor to repair what we can't read, and another grader may prefer another of the same files.
   const wasUnreadable = holder.missing === 'unclear' || (holder.missing === 'absent' && holder.skipped !== undefined)
-  const isReread = wasUnreadable || holder.alternatives?.includes(contentHash(upload)) === true
+  const isAlternative = holder.alternatives?.includes(contentHash(upload)) === true
+  const isReread = wasUnreadable || isAlternative || isRearranged(holder, upload)
   return isReread ? holder.platformId !== upload.platformId : !mayBeSameUpload(holder, upload)
+}
+
+/** Whether an upload has only the holder's code, but under other paths, as when we've found a helper that had moved. */
+function isRearranged(holder: LabSubmission, upload: LabSubmission): boolean {
+  if (upload.files.length === 0 || contentHash(holder) === contentHash(upload)) return false
+  return upload.files.every(({ text }) => holder.files.some((file) => file.text === text))
 }
 
 /** Returns a borrowed time. */

@@ -19,8 +19,9 @@ import {
 } from '../languages/language.ts'
 import { compiledStarter, isCompiledStarter } from '../languages/starters.ts'
 import type { CodeFile } from './code-file.ts'
-import { goLayouts, rustLayouts, scriptLayouts, type FileMap, type Layout } from './layouts.ts'
-import { hasCodeExtension, isNamedAfter, isNameVariant } from './name-variants.ts'
+import type { FileMap } from './helper-files.ts'
+import { goLayouts, rustLayouts, scriptLayouts, type Layout } from './layouts.ts'
+import { foldCase, hasCodeExtension, isNamedAfter, isNameVariant } from './name-variants.ts'
 import { submissionLimits } from './scan.ts'
 import { isStarter } from './starter-detection.ts'
 
@@ -30,6 +31,8 @@ export interface Candidate {
   readonly main: CodeFile
   /** The files that the program needs, starting with `main`. */
   readonly used: readonly CodeFile[]
+  /** The helpers that were uploaded under another path than the one that the program expects. */
+  readonly moved: FileMap
   /** The contents of a lab directory for the grader, sorted by path. */
   readonly files: readonly SourceFile[]
   /** The modification time of the newest of `files`, in ms since 1970. */
@@ -87,15 +90,17 @@ export function findCandidates(all: readonly CodeFile[], manifest: Manifest, ext
       for (const layout of layoutsIn[language](main, files, manifest)) {
         const used = [...layout.used.values()]
         if (!used.some((file) => labFiles.includes(file))) continue
+        const moved = findMovedHelpers(main, layout)
         try {
           const isUnchanged = isStarterLayout(layout, manifest, language, files)
           candidates.push({
             language,
             main,
             used,
+            moved,
             ...readLayout(layout, manifest, language),
             isStarter: isUnchanged,
-            isInPlace: isInPlace(main, layout, manifest, language),
+            isInPlace: isMainInPlace(main, manifest, language) && differOnlyInCase(moved, main, files),
           })
         } catch (error) {
           if (!(error instanceof LabProblem)) throw error
@@ -183,11 +188,21 @@ function isStarterLayout(
   return isCompiledStarter(main!.content.text, manifest, language)
 }
 
-function isInPlace(main: CodeFile, { used }: Layout, manifest: Manifest, language: Language): boolean {
+function findMovedHelpers(main: CodeFile, { used, entry }: Layout): FileMap {
+  const paths = [...used].map(([path, file]) => [entry ? path.replace(/^src\//, '') : path, file] as const)
+  return new Map(paths.filter(([path, file]) => file !== main && file.path !== main.folder + path))
+}
+
+function isMainInPlace(main: CodeFile, manifest: Manifest, language: Language): boolean {
   const mainDir = posix.dirname(workFileOf(manifest, language))
-  return (
-    rootFilesOf(manifest, language).some((name) => main.path === posix.join(mainDir, name)) &&
-    [...used].every(([path, file]) => file === main || file.path === main.folder + path)
+  return rootFilesOf(manifest, language).some((name) => main.path === posix.join(mainDir, name))
+}
+
+/** Whether a case-insensitive disk has each of these files at the path that the program expects. */
+function differOnlyInCase(moved: FileMap, { folder }: CodeFile, files: readonly CodeFile[]): boolean {
+  return [...moved].every(
+    ([path, file]) =>
+      foldCase(file.path) === foldCase(folder + path) && !files.some((each) => each.path === folder + path),
   )
 }
 
@@ -197,7 +212,12 @@ function readLayout(
   language: Language,
 ): Pick<Candidate, 'files' | 'writtenAt'> {
   const limits = language === 'ts' ? submissionLimits : sourceLimits
-  let included: FileMap = new Map([...neighbors, ...used])
+  // On a case-insensitive disk, a file that the program doesn't use could overwrite one that it does.
+  const all = new Map([...neighbors, ...used])
+  const spellings = Map.groupBy(all.keys(), foldCase)
+  let included: FileMap = new Map(
+    [...all].filter(([path]) => used.has(path) || spellings.get(foldCase(path))!.length === 1),
+  )
   try {
     checkLimits(included, limits)
   } catch {

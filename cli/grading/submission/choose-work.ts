@@ -231,12 +231,13 @@ function nameOf({ main, used }: Candidate, candidates: readonly Candidate[]): st
   return [main, ...distinctive].map(({ path }) => path).join(' + ')
 }
 
-function describeFile({ main, language, files }: Candidate, manifest: Manifest): string[] {
+function describeFile({ main, moved, language, files }: Candidate, manifest: Manifest): string[] {
   const expectedName = mainFileOf(manifest, language)
   const { encoding, text } = main.content
   const isRenamed = main.name !== expectedName && files.some((file) => file.path === expectedName && file.text === text)
   return [
     ...(isRenamed ? [`${main.path} was graded as ${expectedName}`] : []),
+    ...[...moved].map(([path, file]) => `${file.path} was graded as ${path}`),
     ...(encoding === undefined ? [] : [`${main.path} was read as ${encoding} (save it as UTF-8)`]),
   ]
 }

@@ -1,20 +1,19 @@
 /** Works out which other files belong with a lab's main file in each language. */
 import { posix } from 'node:path'
-import { codeFile, resolveImport } from '../../../compiler/labs/source-rules.ts'
+import { codeFile } from '../../../compiler/labs/source-rules.ts'
+import { findProgram } from '../../../course/labs/program.ts'
 import { readPackagedManifests, type Manifest } from '../lab/manifest.ts'
 import { crateRoot, declaredModules, exportPattern, mainFileOf, type SourceFile } from '../languages/language.ts'
 import type { CodeFile } from './code-file.ts'
+import { findUsedFiles, type FileMap, type HelperSources } from './helper-files.ts'
 import { hasCodeExtension, isNamedAfter, isNameVariant, originalName } from './name-variants.ts'
 import { submissionLimits } from './scan.ts'
-
-/** Files by the path that they have during grading. */
-export type FileMap = ReadonlyMap<string, CodeFile>
 
 /** One way to assemble a program from a submission's files. */
 export interface Layout {
   /** The files that the program needs, starting with the main file. */
   readonly used: FileMap
-  /** We only search for imports with patterns, so we also keep the neighboring files if they fit the limits. */
+  /** We store these too if they fit the limits. A class identifies an upload by a hash that includes them. */
   readonly neighbors?: FileMap
   /** A main file that we add, if renaming the student's would break its imports. */
   readonly entry?: SourceFile
@@ -29,7 +28,9 @@ export function scriptLayouts(main: CodeFile, files: readonly CodeFile[], manife
   const ownFiles = manifest.files.filter((file) => manifest.parts?.[file] === undefined)
   const [expectedName, ...labFiles] = ownFiles as [string, ...string[]]
   const neighbors = withOriginalNames(neighborsOf(main, files, (path) => codeFile.test(path.toLowerCase())))
-  const { used } = scriptLayout(main, neighbors, expectedName)
+  const layoutWith = (each: FileMap): Layout =>
+    scriptLayout(main, { neighbors: each, uploads: files, labFiles: manifest.files })
+  const { used } = layoutWith(neighbors)
   const usedFiles = new Set(used.values())
   // Another complete copy of the lab is a candidate of its own, so we don't borrow its files.
   const otherCopies = files.filter(({ name, folder }) => name === expectedName && folder !== main.folder)
@@ -46,7 +47,7 @@ export function scriptLayouts(main: CodeFile, files: readonly CodeFile[], manife
       .flatMap((each) => [each, ...versions.map((version) => new Map(each).set(path, version))])
       .slice(0, maxLayouts)
   }
-  return combinations.map((each) => scriptLayout(main, each, expectedName))
+  return combinations.map(layoutWith)
 }
 
 function hasExportOf(file: CodeFile, original: CodeFile | undefined): boolean {
@@ -62,20 +63,13 @@ export function isVersionOf({ name }: CodeFile, labFile: string): boolean {
   return !readPackagedManifests().some(({ files }) => isNamedAfter(name, files[0]!) && files[0]!.includes(expectedName))
 }
 
-function scriptLayout(main: CodeFile, neighbors: FileMap, expectedName: string): Layout {
-  const available = new Map(neighbors).set(main.name, main)
-  const used = new Map([[main.name, main]])
-  let importsMain = false
-  for (const [importer, file] of used) {
-    for (const [, specifier] of file.textOrEmpty.matchAll(
-      /\b(?:from|import|require\()\s*['"](\.[^'"\n]{0,200})['"]/g,
-    )) {
-      const path = resolveImport({ importer, specifier: specifier!, isDynamic: false }, (each) => available.has(each))
-      if (path !== undefined) used.set(path, available.get(path)!)
-      importsMain ||= path === main.name || path === expectedName
-    }
-  }
-  if (importsMain && main.name !== expectedName && codeFile.test(main.name)) {
+function scriptLayout(main: CodeFile, sources: HelperSources): Layout {
+  const { neighbors, labFiles } = sources
+  const expectedName = labFiles[0]!
+  const used = findUsedFiles(main, sources)
+  const renamed = findProgram(expectedName, (path) => (path === expectedName ? main : used.get(path))?.textOrEmpty)
+  const breaksImports = main.name !== expectedName && (used.has(expectedName) || main.name in renamed.files)
+  if (breaksImports && codeFile.test(main.name)) {
     return {
       used: new Map([...used].map(([path, file]) => [`src/${path}`, file])),
       entry: { path: expectedName, text: `export * from ${JSON.stringify(`./src/${main.name}`)}\n` },

@@ -4,9 +4,11 @@ import type { Manifest } from '../lab/manifest.ts'
 const extensions = /(?:\.[cm]?[jt]sx?|\.rs|\.go)?(?:\.[a-z]{1,10})?$/i
 /** Browsers, platforms, and file managers add these markers when a file name is already taken. */
 const copyWords = '(?:copy|kopie|kopia|copie|copia|cópia)'
-const copySuffix = new RegExp(
-  `(?:\\s*\\((\\d+)\\)|[-_ ](\\d{1,2})|\\s*-?\\s*${copyWords}(?:\\s*\\(?\\d+\\)?)?)+$`,
-  'iu',
+const copyMarker = `(?:\\s*\\((\\d+)\\)|[-_ ](\\d{1,2})|\\s*-?\\s*${copyWords}(?:\\s*\\(?\\d+\\)?)?)`
+const copySuffix = new RegExp(`${copyMarker}+$`, 'iu')
+/** Canvas numbers a file before its first dot, and browsers before its last. */
+const markerPlaces = [`(?<=^[^.]+)${copyMarker}(?=\\.)`, `${copyMarker}(?=\\.\\w+$)`].map(
+  (each) => new RegExp(each, 'u'),
 )
 const copyPrefix = new RegExp(`^${copyWords}(?: \\(?\\d+\\)?)? (?:of|von|van|de|di|av) `, 'iu')
 
@@ -71,6 +73,18 @@ export function copyNumber(name: string): number | undefined {
 export function originalName(path: string): string {
   const [extension] = extensions.exec(path)!
   return path.slice(0, path.length - extension.length).replace(copySuffix, '') + extension
+}
+
+/** Returns each name that an upload may have had, in folded case. `base-58-1.ts` could be `base-58.ts` or `base.ts`. */
+export function formerNames(name: string): string[] {
+  const names = new Set([foldCase(name).replace(/\.txt$/, '')])
+  for (const each of names) for (const marker of markerPlaces) names.add(each.replace(marker, ''))
+  return [...names]
+}
+
+/** Two paths with the same result name the same file on a Mac. */
+export function foldCase(path: string): string {
+  return path.normalize().toLowerCase()
 }
 
 /** Returns the lab file that this name is a variant of, if any. */

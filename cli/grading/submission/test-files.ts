@@ -1,4 +1,5 @@
 import { codeFile, isTestFile } from '../../../compiler/labs/source-rules.ts'
+import { findProgram } from '../../../course/labs/program.ts'
 import type { CodeFile } from './code-file.ts'
 import { originalName } from './name-variants.ts'
 
@@ -6,14 +7,16 @@ import { originalName } from './name-variants.ts'
 export function findTestFiles(files: readonly CodeFile[]): ReadonlySet<CodeFile> {
   const tests = new Set(files.filter(looksLikeTest))
   if (tests.size === 0) return tests
-  const code = new Set(files.filter((file) => isScript(file) && !tests.has(file)))
-  // The loop also visits the files that it adds.
-  for (const importer of code) {
-    for (const test of tests) {
-      if (!imports(importer, test)) continue
-      tests.delete(test)
-      code.add(test)
-    }
+  const scripts = new Map(files.filter(isScript).map((file) => [file.path, file]))
+  const stems = [...new Set([...tests].map(({ name }) => name.replace(codeFile, '')))]
+  const mentionsTest = ({ textOrEmpty }: CodeFile): boolean => stems.some((stem) => textOrEmpty.includes(stem))
+  for (const importer of [...scripts.values()].filter((file) => !tests.has(file) && mentionsTest(file))) {
+    const { files: imported } = findProgram(importer.path, (path) => {
+      const file = scripts.get(path)
+      if (file === undefined) return undefined
+      return file === importer || tests.has(file) ? file.textOrEmpty : '' // Other code gets its own turn.
+    })
+    for (const path of Object.keys(imported)) tests.delete(scripts.get(path)!)
   }
   return tests
 }
@@ -26,10 +29,3 @@ function looksLikeTest(file: CodeFile): boolean {
 }
 
 const isScript = ({ name, entry }: CodeFile): boolean => entry.kind === 'file' && codeFile.test(name)
-
-function imports(importer: CodeFile, test: CodeFile): boolean {
-  if (!test.folder.startsWith(importer.folder)) return false
-  const stem = test.path.slice(importer.folder.length).replace(codeFile, '')
-  const specifiers = importer.textOrEmpty.match(/(?<=\b(?:from|import)\s*['"]\.\/)[^'"\n]+/g) ?? []
-  return specifiers.some((specifier) => specifier.replace(codeFile, '') === stem)
-}
