@@ -18,7 +18,7 @@ import { labLanguage } from './languages/lab-language.ts'
 import { translateFailure } from './languages/translate.ts'
 import { trackDigest } from './outdated.ts'
 import type { ProgressFile } from './progress.ts'
-import { atChallengeRevision } from '../grading/lab/revisions.ts'
+import { atChallengeRevision, revisionsOf } from '../grading/lab/revisions.ts'
 
 /** The instructor has to decide which code to grade. The message has no final period. */
 export class UnclearSubmission extends Error {}
@@ -41,13 +41,15 @@ export async function gradeSubmission(
   manifest: Manifest,
   submission: Submission,
 ): Promise<LabReport> {
+  const record = trackProgress(graders, manifest, submission.folder)
   const { work, grade } = await findWork(graders, manifest, submission)
-  const report = await grade()
+  const report = record(work, await grade())
   if (work.missing !== undefined) return report
   const statesSeed = graders.progress !== undefined && manifest.assignsSeed && submission.assignedSeeds === undefined
   const notes = [
     ...(statesSeed && report.score > 0 ? [describeScoreSeed(work.candidate.main.textOrEmpty)] : []),
     ...(work.remarks.length > 0 ? [`Note: ${fullLine(work.remarks.join('; '))}.`] : []),
+    ...describeCopy(graders, manifest, work, submission.folder),
   ]
   return notes.length === 0 ? report : { ...report, languageNote: notes.join(' ') }
 }
@@ -68,8 +70,11 @@ export async function withChallenge(
   const challenge = atChallengeRevision(latest, manifest)
   const folder = await findAttempt(challenge, labFolder)
   if (folder === undefined) return report
-  const { grade } = await findWork(graders, challenge, { folder })
-  return { ...report, challenge: await challengeResult(challenge.id, grade()) }
+  const record = trackProgress(graders, challenge, folder)
+  const { work, grade } = await findWork(graders, challenge, { folder })
+  const grading = grade().then((each) => record(work, each))
+  const note = [report.languageNote ?? [], describeCopy(graders, challenge, work, folder)].flat().join(' ')
+  return { ...report, ...(note && { languageNote: note }), challenge: await challengeResult(challenge.id, grading) }
 }
 
 export type MissingWork = 'absent' | 'untouched'
@@ -148,23 +153,44 @@ async function findWork(
     reports.set(files, await gradeFiles(publicGrader, manifest, files, submission))
     return passedTasks(reports.get(files)!)
   }
-  const readDigest = progress && trackDigest(submission.folder, manifest)
   const work = await workIn(submission.folder, manifest, publicTests, progress !== undefined)
-  const digest = readDigest && isCheckedCode(work, manifest) ? readDigest() : unknownDigest
   // Without a key, the public tests that chose among the candidates are already the winner's grade.
   const tested = grader === publicGrader && work.missing === undefined ? reports.get(work.candidate.files) : undefined
-  async function grade(): Promise<LabReport> {
-    const report = tested ?? (await gradeWork(grader, manifest, work, submission))
-    progress?.record(manifest.id, passedTasks(report), digest)
+  return { work, grade: async () => tested ?? (await gradeWork(grader, manifest, work, submission)) }
+}
+
+/**
+ * Call this before reading a student's own lab, and the returned function with its grade. A grade for an earlier
+ * revision isn't recorded, because it would replace their progress on the current one.
+ */
+function trackProgress({ progress }: Graders, manifest: Manifest, folder: string): RecordGrade {
+  if (progress === undefined || manifest.revision !== revisionsOf()[manifest.id]) return (_, report) => report
+  const readDigest = trackDigest(folder, manifest)
+  return (work, report) => {
+    progress.record(
+      manifest.id,
+      passedTasks(report),
+      isCheckedCode(work, manifest, folder) ? readDigest() : unknownDigest,
+    )
     return report
   }
-  return { work, grade }
+}
+
+type RecordGrade = (work: ChosenWork | NoWork, report: LabReport) => LabReport
+
+/** Tells students what to submit if their grade isn't for the lab's own files. */
+function describeCopy({ progress }: Graders, manifest: Manifest, work: ChosenWork | NoWork, folder: string): string[] {
+  if (progress === undefined || work.missing !== undefined || isCheckedCode(work, manifest, folder)) return []
+  const paths = new Set(work.candidate.used.map(({ path }) => path))
+  return [`To get this result for ${manifest.id}, submit ${fullLine(new Intl.ListFormat('en').format(paths))}.`]
 }
 
 /** Whether this is the code that `lab check` would run. */
-function isCheckedCode(work: ChosenWork | NoWork, manifest: Manifest): boolean {
+function isCheckedCode(work: ChosenWork | NoWork, manifest: Manifest, folder: string): boolean {
   const candidate = work.missing === undefined ? work.candidate : work.starter
-  return candidate?.language === labLanguage(manifest) && candidate.isInPlace
+  if (candidate?.language !== labLanguage(manifest) || !candidate.isInPlace) return false
+  // Only some disks find a helper whose name differs in case.
+  return [...candidate.moved.keys()].every((path) => existsSync(join(folder, candidate.main.folder, path)))
 }
 
 async function workIn(

@@ -113,3 +113,18 @@ test("a student's own grade uses their helper, and not a better copy beside it",
     "Note: graded the lab's own files, and skipped helper (1).ts.",
   ])
 })
+
+test.each([
+  ['the latest revision replaces', 'ping=2', ['reply', 'retry', 'backoff']],
+  ['an earlier revision leaves', 'ping=1', ['retry']],
+])("grading %s the student's progress", async (_, revision, passed) => {
+  const manifest = JSON.parse(readFileSync('labs/ping/manifest.json', 'utf8'))
+  writeFiles(workspace, {
+    'labs/ping/manifest.json': JSON.stringify({ ...manifest, revision: 2 }),
+    'labs/ping/ping.ts': 'mine',
+  })
+  progress.record('ping', ['retry'], '')
+  fakeGrader()
+  await runCli(`grade ping --revision ${revision}`)
+  expect(progress.of('ping').passed).toEqual(passed)
+})

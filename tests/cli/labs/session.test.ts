@@ -71,8 +71,7 @@ test('an edit outdates a pass until it is undone or checked, and a backup never 
   session.edit('An experiment adds a bug.', ping, 'bug')
   for (const line of ['grade ping', 'grade ping --submission labs/ping', 'lab next']) await session.run(line)
   session.edit('Only the backup is left, so "grade" scores that.', ping)
-  await runCli('grade ping')
-  await session.run('lab list')
+  for (const line of ['grade ping', 'lab list']) await session.run(line)
   await expect(session.text).toMatchFileSnapshot('snapshots/outdated.txt')
 })
 
