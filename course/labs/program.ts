@@ -9,8 +9,8 @@ export interface Program {
    */
   readonly files: { readonly [path: string]: string }
   /**
-   * The relative imports that match no file, other than `import type`. Compiling removes more imports than that, so
-   * these only prove that a file is missing if `read` returns code whose types have been stripped.
+   * The relative imports that match no file, apart from those behind an `import type`. Compiling removes more imports
+   * than that, so these only prove that a file is missing if `read` returns code whose types have been stripped.
    */
   readonly unresolved: readonly LabImport[]
 }
@@ -22,18 +22,18 @@ export function findProgram(main: string, read: (path: string) => string | undef
     if (!texts.has(path)) texts.set(path, read(path))
     return texts.get(path) !== undefined
   }
-  const files: Record<string, string> = {}
   const unresolved: LabImport[] = []
-  // The loop also visits the files that `exists` adds.
-  for (const [importer, text] of texts) {
-    if (text === undefined) continue
-    files[importer] = text
-    for (const { specifier, isOptional } of relativeImports(text)) {
-      const labImport = { importer, specifier, isDynamic: false }
-      if (resolveImport(labImport, exists) === undefined && !isOptional) unresolved.push(labImport)
+  // Each loop also visits the files that `exists` adds. The first leaves out what the code may not need to load.
+  for (const includesOptional of [false, true]) {
+    for (const [importer, text = ''] of texts) {
+      for (const found of relativeImports(text).filter(({ isOptional }) => includesOptional || !isOptional)) {
+        const labImport = { importer, specifier: found.specifier, isDynamic: false }
+        if (resolveImport(labImport, exists) === undefined && !includesOptional) unresolved.push(labImport)
+      }
     }
   }
-  return { files, unresolved }
+  const files = [...texts].flatMap(([path, text]) => (text === undefined ? [] : [[path, text] as const]))
+  return { files: Object.fromEntries(files), unresolved }
 }
 
 /** Choosing among a submission's files asks about the same texts many times. */
