@@ -57,7 +57,7 @@ export function mergeClasses(context: Context, request: MergeRequest): void {
   if (folders.length === 0) {
     throw new UsageError(
       'No shard directories given.',
-      'List them before the options, as in: npx peerlab class merge shard-* --out grades',
+      'List them before the options, as in: npx peerlab class merge shard-1 shard-2 --out grades',
     )
   }
   const shards = folders.map(readShard)

@@ -80,8 +80,8 @@ function gradeCommand(context: Context): Command {
         'Grade one download, including the hidden tests':
           'npx peerlab class grade submissions --key ~/peerlab.key --out grades',
         'Deduct 10% per day for late work, up to 50%':
-          'npx peerlab class grade submissions --key ~/peerlab.key --out grades \\\n' +
-          '  --roster roster.csv --due 2026-11-30T18:00+01:00 \\\n  --late 10%/day --late-max 50%',
+          'npx peerlab class grade submissions --key ~/peerlab.key --out grades ' +
+          '--roster roster.csv --due 2026-11-30T18:00+01:00 --late 10%/day --late-max 50%',
       },
     })
     .action(async (path: string | undefined, options: Omit<GradingRequest, 'submissions'>) => {
@@ -180,7 +180,7 @@ function setCommand(context: Context): Command {
     .details({
       examples: {
         'Award 85 points':
-          'npx peerlab class set anna 03-gossip 85 --why "Shown in person" \\\n  --out ~/p2p-class/class.yaml',
+          'npx peerlab class set anna 03-gossip 85 --why "Shown in person" --out ~/p2p-class/class.yaml',
       },
     })
     .action(async (student: string, lab: string, points: string, options: Pick<SetGradeRequest, 'why' | 'out'>) => {

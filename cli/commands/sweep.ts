@@ -57,7 +57,7 @@ export function sweepCommand(context: Context): Command {
         'Try six fanouts with 50 seeds each':
           'npx peerlab sweep gossip --set fanout=1..6 --seeds 1..50 --out sweep.jsonl',
         'Run the second of five shards of a larger sweep':
-          'npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 \\\n  --seeds 1..200 --shard 2/5 --out shard-2.jsonl',
+          'npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200 --shard 2/5 --out shard-2.jsonl',
         'Summarize the results': 'npx peerlab sweep merge sweep.jsonl',
       },
     })
@@ -121,7 +121,7 @@ function mergeCommand(context: Context): Command {
       examples: {
         'Summarize a sweep': 'npx peerlab sweep merge sweep.jsonl',
         'Combine shards into a CSV file and a plot of two metrics':
-          'npx peerlab sweep merge shard-*.jsonl --metric coverage --metric time95 \\\n  --out sweep.csv --plot sweep.svg',
+          'npx peerlab sweep merge shard-1.jsonl shard-2.jsonl --metric coverage --metric time95 --out sweep.csv --plot sweep.svg',
       },
     })
     .action(async (files: readonly string[], options: Omit<MergeRequest, 'files'>, command: Command) => {

@@ -33,8 +33,8 @@ export function traceCommand(context: Context): Command {
         },
       },
       examples: {
-        'Summarize the traces from all nodes': 'npx peerlab trace node*.json',
-        'Replay them in your browser': 'npx peerlab trace node*.json --open',
+        'Summarize the traces from all nodes': 'npx peerlab trace "node*.json"',
+        'Replay them in your browser': 'npx peerlab trace "node*.json" --open',
         'Generate a sample trace with the simulator': 'npx peerlab run gossipsub --seed 7 --trace run.json',
       },
     })

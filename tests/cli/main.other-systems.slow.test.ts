@@ -46,15 +46,6 @@ it('cmd.exe: no printed or documented command uses single quotes', () => {
   expect(quoted).toEqual([])
 })
 
-it('PowerShell 5.1: no documented command uses &&', () => {
-  const files = ['README.md', 'docs/presenting.md', 'docs/class.md', 'docs/grading.md']
-  const commands = files.flatMap((file) =>
-    [...readFileSync(join(projectRoot, file), 'utf8').matchAll(/```sh\n([^]*?)```/g)].map(([, code]) => code!),
-  )
-  expect(commands.length).toBeGreaterThan(5)
-  expect(commands.filter((code) => code.includes('&&'))).toEqual([])
-})
-
 it('PowerShell: rewrites npm and npx to their .cmd variants in a terminal, but not in redirected output', () => {
   vi.spyOn(process, 'platform', 'get').mockReturnValue('win32')
   const printed = (isTTY: boolean): string => {

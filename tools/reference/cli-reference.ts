@@ -46,9 +46,10 @@ function commandSections(command: Command, level: string): string[] {
     ...page.options.map(optionTable),
     ...page.notes.map(prose),
     ...page.lists.map(({ title, entries }) => definitions(title, entries)),
-    page.examples.length === 0
-      ? ''
-      : codeBlock('sh', page.examples.map(([caption, line]) => `# ${caption}\n${line}`).join('\n\n')),
+    table(
+      ['Example', 'Command'],
+      page.examples.map(([caption, line]) => [prose(caption), code(line)]),
+    ),
     ...subcommandsOf(command).flatMap((child) => commandSections(child, `${level}#`)),
   ]
 }

@@ -160,6 +160,7 @@ const table: readonly (readonly [path: RegExp, readers: (captured: string, chang
   ],
   [/^apps\/book\/essay\/essay\.md$/, () => book],
   [manualPage, page],
+  [/^(?!tests\/).*\.md$/, () => push('docs/pasted-commands')],
   [/^docs\/published-results\.md$/, () => push('repository/published-table')],
   [/^docs\/examples\/[^/]+\.(?:md|ya?ml)$/, () => push('docs/clusters', 'docs/sweeps', 'apps/book/manual')],
   [/^docs\/examples\/incident\//, () => push('docs/incident')],

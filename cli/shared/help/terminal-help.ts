@@ -37,9 +37,7 @@ export function terminalHelp(command: Command, help: Help): string {
 
   const argumentGroups = [{ title: '', entries: page.arguments }]
   const inputs = [...argumentGroups, ...page.options, ...page.globalOptions]
-  const examples = page.examples.map(
-    ([caption, commandLine]) => `  ${wrap(`${caption}:`, 2)}\n${commandLine.replace(/^/gm, '    ')}`,
-  )
+  const examples = page.examples.map(([caption, commandLine]) => `  ${wrap(`${caption}:`, 2)}\n    ${commandLine}`)
   const sections = [
     `${heading('Usage')} ${page.usage.join('\n       ')}`,
     wrap(page.description),

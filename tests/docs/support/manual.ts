@@ -7,6 +7,8 @@ export interface Block {
   readonly page: string
   /** The nearest heading above the block. */
   readonly heading: string
+  /** The paragraph before the block. */
+  readonly intro: string
   readonly language: string
   readonly text: string
 }
@@ -36,17 +38,22 @@ const headingOrFence = new RegExp(`^#+ (?<title>.+)$|${fence.source}`, 'gm')
 const readPage = (page: string): string => readFileSync(join(projectRoot, page), 'utf8')
 
 export function blocksIn(page: string, language?: string): readonly Block[] {
+  return parseBlocks(page, readPage(page)).filter((block) => language === undefined || block.language === language)
+}
+
+export function parseBlocks(page: string, markdown: string): readonly Block[] {
   const blocks: Block[] = []
   let heading = ''
-  for (const { groups } of readPage(page).matchAll(headingOrFence)) {
+  for (const { groups, index } of markdown.matchAll(headingOrFence)) {
     const { title, indent, body } = groups!
     if (title !== undefined) heading = title
     else {
       const text = body!.replaceAll(new RegExp(`^${indent}`, 'gm'), '')
-      blocks.push({ page, heading, language: groups!['language']!, text })
+      const intro = markdown.slice(0, index).trimEnd().split('\n\n').at(-1)!
+      blocks.push({ page, heading, intro, language: groups!['language']!, text })
     }
   }
-  return blocks.filter((block) => language === undefined || block.language === language)
+  return blocks
 }
 
 /** Returns the text of the first block in that language under the heading. */

@@ -53,7 +53,7 @@ describe.each(commands)('the help of $name', ({ command, name, examples }) => {
       .configureOutput({ getOutHelpWidth: () => 80 })
       .helpInformation()
       .split('\n')
-    const commandLines = examples.flatMap(([, commandLine]) => commandLine.split('\n').map((line) => `    ${line}`))
+    const commandLines = examples.map(([, commandLine]) => `    ${commandLine}`)
     expect(lines.filter((line) => line.length > 80 && !commandLines.includes(line))).toEqual([])
   })
 })
