@@ -30,10 +30,15 @@ export function showReport({ out, plain }: Context, report: LabReport, { isBrief
   if (questions.length > 0) out.line(`\n${formatQuestions(questions)}`)
 }
 
-/** Summarizes the sandbox and the tests that were used. The details are in SECURITY.md. */
-export function showIsolation({ out }: Context, { isolation, terms }: LabReport): void {
-  const protections =
-    isolation.missing.length === 0 ? 'all protections active' : `unavailable: ${isolation.missing.join('; ')}`
+/**
+ * Summarizes the sandbox and the tests that were used. The details are in SECURITY.md. `isBrief` leaves out which
+ * protections are missing and why, because the system's errors look like a failure to a student.
+ */
+export function showIsolation({ out }: Context, { isolation, terms }: LabReport, { isBrief = false } = {}): void {
+  const missing = isBrief
+    ? 'fewer protections on this system: see "npx peerlab doctor"'
+    : `unavailable: ${isolation.missing.join('; ')}`
+  const protections = isolation.missing.length === 0 ? 'all protections active' : missing
   out.line(
     out.dim(`Graded in a sandbox (${protections}) with ${terms.seeds} tests${terms.key ? `, key ${terms.key}` : ''}.`),
   )

@@ -30,11 +30,8 @@ export async function checkGrading(
 ): Promise<DoctorResult> {
   requireNode('The grader')
   const first = await tryGrading(grade, {})
-  if (first.problem === undefined) {
-    const caveat =
-      first.missing.length === 0 ? '' : ` These protections aren't available here: ${first.missing.join('; ')}.`
-    return { check, message: `The grader can run lab code in its sandbox.${caveat}` }
-  }
+  if (first.problem === undefined)
+    return { check, message: `The grader can run lab code in its sandbox.${caveatFor(first.missing)}` }
   if ((await tryGrading(grade, { transport: 'bridge' })).problem === undefined) {
     return {
       check,
@@ -43,6 +40,11 @@ export async function checkGrading(
     }
   }
   return { check, message: `The grader can't run lab code on this machine: ${first.problem}`, fix: reinstallHint }
+}
+
+/** Returns a sentence to append, or nothing if no protection is missing. */
+export function caveatFor(missing: readonly string[]): string {
+  return missing.length === 0 ? '' : ` These protections aren't available here: ${missing.join('; ')}.`
 }
 
 async function tryGrading(grade: GradeWarmUp, options: GraderOptions) {

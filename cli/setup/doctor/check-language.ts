@@ -4,6 +4,7 @@ import { chosenLanguage } from '../../grading/languages/detect.ts'
 import {
   compile,
   compiledStarter,
+  compileProtections,
   languageNames,
   languagesOf,
   mainFileOf,
@@ -13,6 +14,7 @@ import {
 import { preferredLanguage } from '../../labs/languages/lab-language.ts'
 import type { DoctorResult } from '../../shared/doctor-result.ts'
 import { reinstallHint } from '../../shared/project.ts'
+import { caveatFor } from './check-grading.ts'
 
 /** Rust and Go are optional, so we only check the ones that the user has chosen for a lab or is asking about. */
 export function languagesToCheck(requested: Language | undefined): CompiledLanguage[] {
@@ -53,6 +55,7 @@ export async function checkLanguage(
       message: result.message,
       fix: result.fix + (result.reason === 'toolchain' ? switchBackHint(language) : ''),
     }
-  if (result.kind !== 'rejected') return { check: language, message: `${name} compiles to WebAssembly.` }
+  if (result.kind !== 'rejected')
+    return { check: language, message: `${name} compiles to WebAssembly.${caveatFor(compileProtections().missing)}` }
   return { check: language, message: `The ${name} starter doesn't compile:\n${result.output}\n`, fix: reinstallHint }
 }

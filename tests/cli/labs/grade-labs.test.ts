@@ -45,6 +45,18 @@ test.each([
   expect((await runCli(`grade ping relay ${flags}`)).code).toBe(0)
 })
 
+test.each([
+  ['grade ping', 'fewer protections on this system: see "npx peerlab doctor"'],
+  ['grade ping --submission labs/ping', 'fewer protections on this system: see "npx peerlab doctor"'],
+  ['grade ping --key key', 'unavailable: limits: sh: Invalid argument'],
+  ['grade ping --format junit --out .', 'unavailable: limits: sh: Invalid argument'],
+])('if the sandbox lacks a protection, "%s" says: %s', async (command, protections) => {
+  writeFiles(workspace, { key: 'a secret of at least 16 bytes' })
+  fakeGrader(() => ({ isolation: { inForce: [], missing: ['limits: sh: Invalid argument'], doesNotHold: [] } }))
+  const lines = (await runCli(command)).out.split('\n').filter((line) => line.includes('sandbox'))
+  expect(lines).toEqual([`Graded in a sandbox (${protections}) with public tests.`])
+})
+
 test('says what it graded, and writes no report if it could not grade everything', async () => {
   const session = new Transcript()
   fakeGrader(() => failure)

@@ -5,7 +5,9 @@ import type { Manifest } from '../../../cli/grading/lab/manifest.ts'
 import { reportOf } from './class.ts'
 
 /** The results for a fake grader to report. A task without a verdict passes. */
-export interface FakeResult extends Partial<Pick<LabReport, 'output' | 'measured' | 'questions' | 'outcomes'>> {
+export interface FakeResult extends Partial<
+  Pick<LabReport, 'output' | 'measured' | 'questions' | 'outcomes' | 'isolation'>
+> {
   readonly verdicts?: readonly TaskVerdict[]
   /** An error that prevents the file from being graded at all. */
   readonly problem?: string
