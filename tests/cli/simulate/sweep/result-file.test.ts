@@ -138,7 +138,7 @@ describe('ResultFile', () => {
   })
 
   it.skipIf(process.platform === 'win32')('rejects a device file as the results file', () => {
-    expect(() => ResultFile.lock('/dev/full', () => undefined)).toThrow('is a device or a pipe')
+    expect(() => ResultFile.lock('/dev/null', () => undefined)).toThrow('is a device or a pipe')
   })
 })
 
