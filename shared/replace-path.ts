@@ -1,4 +1,6 @@
-import { renameSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, renameSync, rmdirSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { isJunk } from './junk-files.ts'
 
 /** Windows returns these errors while a virus scanner, Excel, or a preview pane has the file open. */
 const busyCodes = ['EPERM', 'EACCES', 'EBUSY']
@@ -19,4 +21,13 @@ export function replacePath(from: string, to: string, rename = renameSync): void
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryDelayMs)
     }
   }
+}
+
+/** Renames a directory to a path that's missing or looks empty. Junk there is kept, since it may be an editor's backup. */
+export function replaceEmptyDirectory(from: string, to: string): void {
+  if (existsSync(to)) {
+    for (const name of readdirSync(to).filter(isJunk)) replacePath(join(to, name), join(from, name))
+    rmdirSync(to)
+  }
+  replacePath(from, to)
 }

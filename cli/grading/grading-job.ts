@@ -1,5 +1,5 @@
-import { existsSync, readdirSync } from 'node:fs'
 import type { FailingRun, SearchProgress, SearchRun } from '@peerlab/engine/judging'
+import { namesIn } from '../../shared/list-files.ts'
 import type { PredictionValues } from '../../course/labs/guesses.ts'
 import type { QuizQuestion } from '../../course/labs/quiz.ts'
 import type { Manifest } from './lab/manifest.ts'
@@ -183,7 +183,7 @@ export function expectedFile(manifest: Manifest, folder: string, language?: Lang
 }
 
 export function describeMissingFile(folder: string, file: string): string {
-  const entries = existsSync(folder) ? readdirSync(folder).filter((name) => !name.startsWith('.')) : []
+  const entries = namesIn(folder).filter((name) => !name.startsWith('.'))
   const contents =
     entries.length === 0
       ? 'the directory is empty'

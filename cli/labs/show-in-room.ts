@@ -1,6 +1,6 @@
 import { once as eventOnce } from 'node:events'
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesIn } from '../../shared/list-files.ts'
 import { labWorkPath, type LabWork, type LabWorkReceipt } from '../../stage/protocol/messages.ts'
 import type { Context } from '../shared/context.ts'
 import { ExecutionError, UsageError } from '../shared/failure.ts'
@@ -118,6 +118,6 @@ async function send({ address }: LabSession, work: LabWork, timeoutMs: number): 
 /** Includes every TypeScript file in the directory but the tests, because the main file may import them. */
 function readLabFiles(id: string): NonNullable<LabWork['files']> {
   const dir = foldersOf(id).work
-  const names = readdirSync(dir).filter((name) => name.endsWith('.ts') && !isTestFile(name))
+  const names = namesIn(dir).filter((name) => name.endsWith('.ts') && !isTestFile(name))
   return Object.fromEntries(names.map((name) => [name, readText(join(dir, name))]))
 }

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { namesIn } from '../../shared/list-files.ts'
 
 /**
  * Declares the types of `@peerlab/ui`, so that an editor finds them even if the workspace has no slides/tsconfig.json.
@@ -12,7 +13,7 @@ export function linkUiTypes(root: string): void {
   if (basename(packages) !== 'node_modules') return
   const dir = join(packages, '@peerlab', 'ui')
   try {
-    for (const entry of readdirSync(join(root, 'ui', 'public'))) {
+    for (const entry of namesIn(join(root, 'ui', 'public'))) {
       const name = basename(entry, '.ts')
       const file = join(dir, `${name}.d.ts`)
       if (existsSync(file)) continue

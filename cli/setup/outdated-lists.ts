@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { entriesIn } from '../../shared/list-files.ts'
 import { findContents } from '../../course/modules/find-modules.ts'
 import { moduleLists } from '../../course/modules/module-lists.ts'
 
@@ -70,7 +71,7 @@ function readList(root: string, file: string): string | undefined {
 
 /** Lists a directory's TypeScript files, plus the `index.ts` of each subdirectory. Recurses into `NN-topic/`. */
 function listSourceFiles(folder: string): readonly string[] {
-  return readdirSync(folder, { withFileTypes: true })
+  return entriesIn(folder)
     .flatMap((entry) => {
       if (!entry.isDirectory()) return entry.name
       const files = /^\d+-/.test(entry.name) ? listSourceFiles(join(folder, entry.name)) : ['index.ts']

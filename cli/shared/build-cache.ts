@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { threadId } from 'node:worker_threads'
+import { namesIn } from '../../shared/list-files.ts'
 import { isRunning } from './is-running.ts'
 import { isInstalled, projectRoot } from './project.ts'
 import { tryRemoveFolder } from './remove-folder.ts'
@@ -121,7 +122,7 @@ function filesIn(path: string): readonly string[] {
   const stats = statSync(join(projectRoot, path), { throwIfNoEntry: false })
   if (stats === undefined || ['node_modules', 'dist', 'target'].includes(basename(path))) return []
   if (!stats.isDirectory()) return [path]
-  return readdirSync(join(projectRoot, path)).flatMap((name) => filesIn(`${path}/${name}`))
+  return namesIn(join(projectRoot, path)).flatMap((name) => filesIn(`${path}/${name}`))
 }
 
 interface CachedBuild {
@@ -132,7 +133,7 @@ interface CachedBuild {
 }
 
 function listBuilds(dir: string): readonly CachedBuild[] {
-  return (existsSync(dir) ? readdirSync(dir) : []).flatMap((name) => {
+  return namesIn(dir).flatMap((name) => {
     const path = join(dir, name)
     const stats = statSync(path, { throwIfNoEntry: false })
     if (stats === undefined) return []

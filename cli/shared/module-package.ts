@@ -1,5 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { npmJunkRule } from '../../shared/junk-files.ts'
 import { fileKinds } from '../../shared/file-limits.ts'
 import { readText } from '../../shared/read-text.ts'
 import { ExecutionError } from './failure.ts'
@@ -38,11 +39,12 @@ export function writeModulePackage(folder: string, name: string): void {
     // List only this module's directories, because the workspace may also contain Peerlab's own labs.
     files: [
       ...new Set([
-        ...files,
+        ...files.filter((entry) => entry !== npmJunkRule),
         'protocols',
         'scenarios',
         ...['labs', 'slides', 'solutions'].map(modulePath),
         '!**/node_modules',
+        npmJunkRule,
       ]),
     ],
     keywords: [...new Set([...keywords, moduleKeyword])],

@@ -1,6 +1,7 @@
 /** Decides which labs a Vitest command line asks for. Like the plugin, this has to work on Node 20. */
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
+import { namesIn } from '../../shared/list-files.ts'
 import { isTestFile } from '../../compiler/labs/source-rules.ts'
 import { withoutNumber } from '../shared/suggest.ts'
 
@@ -33,8 +34,6 @@ export function labsMatchedByAccident(root: string, filters: readonly string[]):
     return matching.length > 0 && matching.every((filter) => isAccident(id, filter)) ? [id] : []
   })
 }
-
-export const namesIn = (dir: string): string[] => (existsSync(dir) ? readdirSync(dir) : [])
 
 /** The test files' paths are relative to labs/. */
 function labsIn(root: string): { readonly id: string; readonly testFiles: readonly string[] }[] {

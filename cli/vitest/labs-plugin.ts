@@ -4,6 +4,8 @@ import inspector from 'node:inspector'
 import { basename, join, posix, relative, resolve } from 'node:path'
 import type { Plugin, ViteUserConfig } from 'vitest/config'
 import type { Vitest } from 'vitest/node'
+import { junkPatterns } from '../../shared/junk-files.ts'
+import { namesIn } from '../../shared/list-files.ts'
 import { engineEntries } from '../../compiler/engine-entries.ts'
 import { isTestFile } from '../../compiler/labs/source-rules.ts'
 import { defaultLoopLimitMs, guardLoopsWithMap } from '../../compiler/scenarios/guard-loops.ts'
@@ -12,7 +14,7 @@ import { builtEngine } from '../shared/engine-build.ts'
 import { projectRoot } from '../shared/project.ts'
 import { assertTestableRoot } from './check-root.ts'
 import { declareTasks } from './declare-tasks.ts'
-import { labsMatchedByAccident, namesIn } from './lab-filters.ts'
+import { labsMatchedByAccident } from './lab-filters.ts'
 import { LabReporter } from './reporter.ts'
 import { importVitest } from './running-vitest.ts'
 
@@ -50,7 +52,12 @@ export function labsPlugin(): Plugin {
         test: {
           ...inLab.test,
           // Vite appends arrays to the user's own, which replace the defaults.
-          exclude: [...(test?.exclude ? [] : defaultExclude), ...notLabs, ...otherLabs],
+          exclude: [
+            ...(test?.exclude ? [] : defaultExclude),
+            ...notLabs,
+            ...otherLabs,
+            ...junkPatterns.map((pattern) => `**/${pattern}`),
+          ],
           // On GitHub Actions, the defaults have a second reporter.
           ...(!test?.reporters && { reporters: [new LabReporter(), ...configDefaults.reporters.slice(1)] }),
           provide: { hasPeerlabPlugin: true },

@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { scenarios, type Scenario } from '@peerlab/engine'
 import { build } from 'esbuild'
+import { filesUnder } from '../../shared/list-files.ts'
 import { engineEntries } from '../engine-entries.ts'
 
 /** Points to the engine's sources, because the engine that this process loaded may be a prebuilt bundle. */
@@ -75,11 +76,9 @@ export async function bundleSimulator(
 
 /** Maps each built-in scenario's ID to its file and export name. */
 function scenarioFiles(): ReadonlyMap<string, { readonly name: string; readonly file: string }> {
-  const folder = join(engineDir, 'scenarios')
-  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'))
+  const files = filesUnder(join(engineDir, 'scenarios')).filter((file) => file.endsWith('.ts'))
   return new Map(
-    paths.flatMap((path) => {
-      const file = join(folder, path)
+    files.flatMap((file) => {
       const found = readFileSync(file, 'utf8').matchAll(scenarioDefinitionPattern)
       return Array.from(found, ([, name, id]) => [id!, { name: name!, file }] as const)
     }),

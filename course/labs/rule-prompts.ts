@@ -1,5 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesIn } from '../../shared/list-files.ts'
 import { readText } from '../../shared/read-text.ts'
 import { generalPrompts, type RulePrompts } from './general-prompts.ts'
 
@@ -8,7 +9,7 @@ let prompts: RulePrompts | undefined
 
 /** Returns the shared prompts, and those in each built-in lab's `contract/prompts.json`. */
 export function rulePrompts(): RulePrompts {
-  return (prompts ??= Object.assign({}, generalPrompts, ...readdirSync(labsDir).map(readLabPrompts)) as RulePrompts)
+  return (prompts ??= Object.assign({}, generalPrompts, ...namesIn(labsDir).map(readLabPrompts)) as RulePrompts)
 }
 
 /** Returns undefined for a rule that has no prompt, such as an author's. */

@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesIn } from '../../shared/list-files.ts'
 import { readText } from '../../shared/read-text.ts'
 import type { Manifest } from './manifest.ts'
 import { blobId } from './starter.ts'
@@ -14,7 +14,7 @@ const rustOrGoWork = /^(?:rust|go|src)$|\.(?:rs|go)$/
 export function isUntouchedLab(workspace: string, lab: string): boolean {
   const dir = join(workspace, 'labs', lab)
   try {
-    if (readdirSync(dir).some((name) => rustOrGoWork.test(name))) return false
+    if (namesIn(dir).some((name) => rustOrGoWork.test(name))) return false
     const { files, starter } = JSON.parse(readText(join(dir, 'manifest.json'))) as Manifest
     return files.every((file) => {
       const text = readText(join(dir, file))

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { isJunk } from '../../shared/junk-files.ts'
 import { readText } from '../../shared/read-text.ts'
 
 /** Where a module, lab, or scenario comes from. */
@@ -105,6 +106,6 @@ function firstOfEachId<Item extends { readonly id: string }>(items: readonly Ite
 function namesIn(dir: string): readonly string[] {
   if (!existsSync(dir) || !statSync(dir).isDirectory()) return []
   return readdirSync(dir)
-    .filter((name) => !name.startsWith('.'))
+    .filter((name) => !name.startsWith('.') && !isJunk(name))
     .sort()
 }

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesIn } from '../../shared/list-files.ts'
 import { DiskStore, type DiskStoreOptions } from '../node/disk-store.ts'
 import { NodeStore } from '../node/live-node.ts'
 import { UnreadableStore } from '../node/unreadable-store.ts'
@@ -32,7 +32,7 @@ export class NetworkStorage {
     if (dir === undefined) return new NodeStore()
     const file = join(dir, 'registry.log')
     const store = this.#open(file, { startOver: dir })
-    const hasLogs = existsSync(dir) && readdirSync(dir).some((name) => name.endsWith('.log'))
+    const hasLogs = namesIn(dir).some((name) => name.endsWith('.log'))
     if (hasLogs && !store.values.has('origin')) throw new UnreadableStore(file, "the network's keys are missing", dir)
     return store
   }

@@ -1,10 +1,11 @@
 /** Checks the sweep commands, output, and example files in docs/experiments.md. */
 import { engineVersion, Run } from '@peerlab/engine'
 import { execFileSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, resolve } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { namesIn } from '../../shared/list-files.ts'
 import { resultOf } from '../../cli/simulate/run/run-result.ts'
 import { finishedLine } from '../../cli/simulate/sweep/record.ts'
 import { call } from '../cli/support/peerlab.ts'
@@ -132,8 +133,8 @@ describe('the sweep docs', () => {
 
   it('the sweep docs link to every example file, and only to files that exist', () => {
     const linked = [...read('examples/README.md').matchAll(/\]\((\w[^)]+)\)/g)].map(([, name]) => name!)
-    expect(readdirSync(examples)).toEqual(expect.arrayContaining(linked))
-    for (const name of readdirSync(examples)) {
+    expect(namesIn(examples)).toEqual(expect.arrayContaining(linked))
+    for (const name of namesIn(examples)) {
       if (/^(?:sweep|class)-/.test(name)) expect(linked).toContain(name)
     }
   })

@@ -1,8 +1,9 @@
 /** Checks what "What runs on GitHub" in docs/publishing.md promises. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { namesIn } from '../../shared/list-files.ts'
 
 const dir = new URL('../../.github/workflows/', import.meta.url)
 const read = (name) => parse(readFileSync(new URL(name, dir), 'utf8'))
@@ -12,7 +13,7 @@ const evaluate = (expression, context) =>
   runInNewContext(expression.replaceAll(/\$\{\{|\}\}/g, ''), { fromJSON: JSON.parse, inputs: {}, ...context })
 
 test('a schedule starts no job without an opt-in', () => {
-  const workflows = readdirSync(dir).map(read)
+  const workflows = namesIn(dir).map(read)
   const jobs = workflows.flatMap(({ on, jobs }) => (on.schedule ? Object.entries(jobs) : []))
   const github = { event_name: 'schedule' }
   const started = (vars) => jobs.filter(([, job]) => evaluate(job.if ?? 'true', { github, vars })).map(([name]) => name)

@@ -1,8 +1,9 @@
 /** The examples in engine/reference.md are also files in `examples/`, so that we can type-check and run them. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { checkParameters } from '@peerlab/engine'
 import { describe, expect, test } from 'vitest'
+import { namesIn } from '../../shared/list-files.ts'
 import { crashOfNode3 } from './examples/heartbeat-run.ts'
 import { heartbeat } from './examples/heartbeat-scenario.ts'
 
@@ -12,7 +13,7 @@ const reference = readFileSync(path.join(import.meta.dirname, '..', '..', 'engin
 describe('engine reference', () => {
   test("the reference's TypeScript blocks match the example files exactly", () => {
     const shown = [...reference.matchAll(/```ts\n([^]*?)```/g)].map(([, code]) => code!)
-    const files = readdirSync(examples).map((name) => readFileSync(path.join(examples, name), 'utf8'))
+    const files = namesIn(examples).map((name) => readFileSync(path.join(examples, name), 'utf8'))
     expect(new Set(shown)).toEqual(new Set(files))
   })
 

@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, posix, relative } from 'node:path'
 import { transformSync } from 'esbuild'
 import { unzipSync } from 'fflate'
+import { filesUnder } from '../../shared/list-files.ts'
 
 /** Oldest first, because a release stores only the files that changed since the previous one. */
 export const releases = [
@@ -39,10 +40,7 @@ export function newFiles(release: string): Map<string, Buffer> {
     if (path.startsWith(`${release}/`)) files.set(posix.relative(release, path), Buffer.from(bytes))
   }
   const dir = join(import.meta.dirname, release)
-  for (const entry of existsSync(dir) ? readdirSync(dir, { recursive: true, withFileTypes: true }) : []) {
-    const file = join(entry.parentPath, entry.name)
-    if (entry.isFile()) files.set(relative(dir, file).replaceAll('\\', '/'), readFileSync(file))
-  }
+  for (const file of filesUnder(dir)) files.set(relative(dir, file).replaceAll('\\', '/'), readFileSync(file))
   return files
 }
 

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assert, describe, expect, test } from 'vitest'
+import { isJunk } from '../../shared/junk-files.ts'
 import { readManifests } from '../../cli/grading/lab/manifest.ts'
 import { findOutdatedLists } from '../../cli/setup/outdated-lists.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
@@ -29,7 +30,7 @@ test('engine/scenarios/registry.ts lists every scenario file and directory', () 
   const folder = join(slidesFolder, '../engine/scenarios')
   const registry = readFileSync(join(folder, 'registry.ts'), 'utf8')
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts') && !path.endsWith('define-incident.ts'))
+    .filter((path) => path.endsWith('.ts') && !isJunk(path) && !path.endsWith('define-incident.ts'))
     .map((path) => path.replaceAll('\\', '/'))
   const scenarios = paths.filter((path) => readFileSync(join(folder, path), 'utf8').includes('= defineScenario({'))
   expect(scenarios.length).toBeGreaterThan(20)

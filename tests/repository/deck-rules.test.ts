@@ -2,6 +2,7 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { isJunk } from '../../shared/junk-files.ts'
 import { linesOfRegion } from '../../course/decks/excerpts.ts'
 import type { SourceGroup } from '../../slides/course-module.ts'
 import { sources } from '../../slides/modules.ts'
@@ -185,7 +186,7 @@ describe.each(modules)('deck $id', ({ id, folder, slides }) => {
 })
 
 const testFiles = readdirSync(join(root, 'tests'), { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.ts'))
+  .filter((file) => file.endsWith('.ts') && !isJunk(file))
   .map((file) => ({ file, text: readFileSync(join(root, 'tests', file), 'utf8') }))
 
 function testsMentioning(text: string): string[] {

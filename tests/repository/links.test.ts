@@ -1,12 +1,13 @@
-import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { expect, test } from 'vitest'
+import { namesIn } from '../../shared/list-files.ts'
 import { pagesBesideCode } from '../../apps/book/manual/links.ts'
 import { manualPage } from '../../tools/verify/readers.ts'
 import { labReadmes } from '../docs/support/manual.ts'
 
 const root = resolve(import.meta.dirname, '..', '..')
-const docs = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'))
+const docs = namesIn(join(root, 'docs')).filter((name) => name.endsWith('.md'))
 const sourceDirs = 'apps,cli,course,docs,engine,labs/message-board,network,recording,sdk,slides,stage,tests,tools,ui'
 const pages = globSync(['{README,CONTRIBUTING,SECURITY,CHANGELOG}.md', `{${sourceDirs}}/**/*.md`], {
   cwd: root,

@@ -1,7 +1,8 @@
 /** Checks the structure of docs/published-results.md. Each test file in tests/published checks its own rows. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { namesIn } from '../../shared/list-files.ts'
 import { differences, formatSignificant, pageFile, readTable, writeTable, type TableRow } from '../published/table.ts'
 
 const folder = path.join(import.meta.dirname, '..', 'published')
@@ -18,7 +19,7 @@ const row: TableRow = {
 
 describe('the published results table', () => {
   test('the table has rows for exactly those test files that record published results', () => {
-    const recording = readdirSync(folder).filter(
+    const recording = namesIn(folder).filter(
       (name) => name.endsWith('.test.ts') && readFileSync(path.join(folder, name), 'utf8').includes("'./results.ts'"),
     )
     expect(recording.length).toBeGreaterThan(10)

@@ -1,4 +1,5 @@
 /** Tests origin checks, input sanitizing, and how the site's pages are served. */
+import { writeFileSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
@@ -12,6 +13,7 @@ import { ProgressFile } from '../../cli/labs/progress.ts'
 import { sendBrowserProgress } from '../../ui/labs/terminal-labs.ts'
 import { progressFileIn, type WorkspaceProgress } from '../../stage/labs/lab-progress.ts'
 import type { Room } from '../../stage/session/room.ts'
+import { createTempDir } from '../support/temp-dir.ts'
 import { openRoom } from './support/room.ts'
 
 const request = (url: string, headers: IncomingMessage['headers'] = {}) => ({ url, headers }) as IncomingMessage
@@ -88,11 +90,13 @@ test('builds an app once on its first request, and returns the error if the buil
   const fails = async (): Promise<string> => {
     throw new Error('no space on the disk')
   }
-  const room = await openRoom({ practice: async () => (buildCount++, import.meta.dirname), read: fails })
+  const built = createTempDir()
+  const files = ['a.js', 'b.js']
+  for (const file of files) writeFileSync(join(built, file), '')
+  const room = await openRoom({ practice: async () => (buildCount++, built), read: fails })
   onTestFinished(room.close)
   expect(buildCount).toBe(0)
-  for (const file of ['session/room', 'session/store'])
-    expect((await fetch(`${room.url}/practice/${file}.test.ts`)).status).toBe(200)
+  for (const file of files) expect((await fetch(`${room.url}/practice/${file}`)).status).toBe(200)
   expect(buildCount).toBe(1)
   const response = await fetch(`${room.url}/read/`)
   expect(response.status).toBe(500)

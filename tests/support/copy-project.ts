@@ -1,5 +1,6 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { copyDirectory } from '../../shared/copy-directory.ts'
 
 const root = join(import.meta.dirname, '..', '..')
 
@@ -9,7 +10,7 @@ const root = join(import.meta.dirname, '..', '..')
  */
 export function copyProject(copy: string): void {
   const isCopied = (path: string): boolean => !/^(?:node_modules|dist|\.git|\.slidev|\.peerlab)$/.test(basename(path))
-  cpSync(root, copy, { recursive: true, filter: isCopied })
+  copyDirectory(root, copy, { filter: isCopied })
   for (const workspace of ['.', 'cli', 'slides']) {
     const from = join(root, workspace, 'node_modules')
     const to = join(copy, workspace, 'node_modules')

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defaultExclude, type Plugin } from 'vitest/config'
 import type { InlineConfig } from 'vitest/node'
+import { junkPatterns } from '../../shared/junk-files.ts'
 import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
 
 interface Project {
@@ -22,7 +23,7 @@ export function nodeProject({ testTimeout = 120_000, env, exclude = [], ...overr
     test: {
       testTimeout,
       hookTimeout: testTimeout,
-      exclude: [...defaultExclude, ...exclude],
+      exclude: [...defaultExclude, ...junkPatterns.map((pattern) => `**/${pattern}`), ...exclude],
       setupFiles: sharedProcessSetup,
       isolate: false,
       // Use Node's native TypeScript support. Vite's transform routes every import through an object, which makes

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { join, posix } from 'node:path'
+import { readFileSync, statSync } from 'node:fs'
+import { join, posix, relative } from 'node:path'
+import { filesUnder } from '../../../shared/list-files.ts'
 import { escapeHtml, highlight, renderMarkdown, type Rendered } from './markdown.ts'
 
 /** Renders a link's target, which can be a Markdown page, a source file, or a directory. */
@@ -16,9 +17,8 @@ export async function renderFile(root: string, file: string): Promise<Rendered> 
 }
 
 function listing(dir: string): string {
-  const items = readdirSync(dir, { recursive: true, encoding: 'utf8' })
-    .filter((path) => statSync(join(dir, path)).isFile())
-    .map((path) => path.replaceAll('\\', '/'))
+  const items = filesUnder(dir)
+    .map((path) => relative(dir, path).replaceAll('\\', '/'))
     .filter((path) => !/(?:^|\/)(?:\.|node_modules\/)/.test(path))
     .sort()
     .map((path) => {

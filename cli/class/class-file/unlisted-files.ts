@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { dirname, extname, join, sep } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import type { ClassFile, Entry } from './read-class-file.ts'
 import type { FileReference } from './values.ts'
 
@@ -13,7 +14,7 @@ export function findUnlistedFiles(file: ClassFile, missing: FileReference): stri
   const references = [file.roster, file.key, ...file.assignments.flatMap(listReferences)]
   const used = [file.out, ...references.flatMap((reference) => reference?.path ?? [])]
   const isUsed = (path: string): boolean => used.some((each) => each === path || each.startsWith(path + sep))
-  return readdirSync(directory)
+  return namesIn(directory)
     .filter((name) => !name.startsWith('.') && extname(name).toLowerCase() === extname(missing.path).toLowerCase())
     .filter((name) => !isUsed(join(directory, name)))
     .sort()

@@ -1,9 +1,9 @@
 /** Chooses the files of an author's module that students get, and keeps the solutions out of them. */
-import { existsSync, readdirSync, realpathSync } from 'node:fs'
+import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join, posix, relative, sep } from 'node:path'
 import { decodeText } from '../../../shared/decode-text.ts'
 import { fileKinds } from '../../../shared/file-limits.ts'
-import { isFile } from '../../../shared/list-files.ts'
+import { entriesIn, isFile } from '../../../shared/list-files.ts'
 import { readBytes, readText } from '../../../shared/read-text.ts'
 import { foldersOf, placeholderDir } from '../../grading/lab/lab-folders.ts'
 import { readPackagedManifests, starterNames, type Manifest } from '../../grading/lab/manifest.ts'
@@ -138,8 +138,7 @@ export function resolveReference(root: string, from: string, reference: string):
 
 /** Lists the regular files under a directory, without dotfiles, tests, and build output. */
 export function filesIn(root: string, folder: string): string[] {
-  if (!existsSync(join(root, folder))) return []
-  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+  return entriesIn(join(root, folder)).flatMap((entry) => {
     if (excludedName.test(entry.name)) return []
     const path = posix.join(folder, entry.name)
     if (entry.isDirectory()) return filesIn(root, path)

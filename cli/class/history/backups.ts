@@ -1,7 +1,8 @@
 /** Backs up what a withdrawal or a restore can delete. A backup has the same layout as its results directory. */
 import { hash } from 'node:crypto'
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { isFile, namesIn } from '../../../shared/list-files.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { oralSheets } from '../exam/oral-exams.ts'
@@ -28,7 +29,7 @@ export function backUpClass(folder: string, reason: BackupReason): string {
 
 export function copyOralSheets(from: string, to: string): void {
   const { directory } = oralSheets(from)
-  if (existsSync(directory)) cpSync(directory, oralSheets(to).directory, { recursive: true })
+  if (existsSync(directory)) copyDirectory(directory, oralSheets(to).directory)
 }
 
 /** Returns the last withdrawal's backup if neither it nor the class has changed since, so it still has everything. */

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
+import { entriesIn } from '../../../shared/list-files.ts'
 import { attachmentsOf } from '../../../course/labs/attachments.ts'
 import { directoriesFor } from '../../../shared/directories.ts'
 import { readText } from '../../../shared/read-text.ts'
@@ -76,7 +77,7 @@ function manifestFile({ id, revision }: Manifest): PackageFile {
 }
 
 function addFolder(files: PackageFiles, from: string, to: string): void {
-  const entries = readdirSync(from, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))
+  const entries = entriesIn(from)
   for (const entry of entries.filter(({ name }) => !excluded.test(name))) {
     if (entry.isDirectory()) addFolder(files, join(from, entry.name), `${to}/${entry.name}`)
     else if (entry.isFile()) files.set(`${to}/${entry.name}`, read(join(from, entry.name)))

@@ -1,9 +1,10 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmdirSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmdirSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { zipSync, type Zippable } from 'fflate'
+import { namesIn } from '../../../shared/list-files.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
-import { replacePath } from '../../../shared/replace-path.ts'
+import { replaceEmptyDirectory } from '../../../shared/replace-path.ts'
 import { explainSystemError } from '../../shared/system-failure.ts'
 import type { PackageFiles } from './package-files.ts'
 
@@ -53,8 +54,7 @@ export class OutputFolder {
           writeFileSync(join(staging, path), data, { mode: isExecutable ? 0o755 : 0o644 })
         }
         chmodSync(staging, 0o755) // By default, a temporary directory is accessible only to its owner.
-        if (existsSync(this.path)) rmdirSync(this.path)
-        replacePath(staging, this.path)
+        replaceEmptyDirectory(staging, this.path)
       } catch (error) {
         tryRemoveFolder(staging)
         throw error
@@ -84,7 +84,7 @@ export class OutputFolder {
 
 function isEmptyFolder(path: string): boolean {
   try {
-    return readdirSync(path).length === 0
+    return namesIn(path).length === 0
   } catch {
     return false // The path isn't a directory.
   }

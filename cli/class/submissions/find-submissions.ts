@@ -1,5 +1,6 @@
 import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
+import { isSystemFile } from '../../../shared/junk-files.ts'
 import { messageOf } from '../../../shared/contain.ts'
 import { decodeText } from '../../../shared/decode-text.ts'
 import { UsageError } from '../../shared/failure.ts'
@@ -53,7 +54,6 @@ export interface SearchOptions {
 
 /** Archives often wrap their contents in a directory, and extracting an archive often adds a second wrapper. */
 const maxWrapperDepth = 4
-const hidden = /^(?:\.|__MACOSX$|Thumbs\.db$|desktop\.ini$)/
 /** Extensions of files that might contain code. Other files are assumed to be reports, images, or lists. */
 const codeOrArchive = /\.(?:[cm]?[jt]sx?|rs|go|zip|rar|7z|gz|tgz|tar|xz|bz2)$/i
 
@@ -165,7 +165,7 @@ async function asFolder(entry: Entry): Promise<Entry | undefined> {
 }
 
 function entriesOf(folder: Entry): readonly Entry[] {
-  const entries = folder.entries().filter(({ name }) => !hidden.test(name))
+  const entries = folder.entries().filter(({ name }) => !name.startsWith('.') && !isSystemFile(name))
   const drafts = teamsDraftsIn(entries)
   return entries.filter((entry) => entry !== drafts)
 }

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import { moduleRoots } from '../../shared/module-roots.ts'
 
 const extension = '.ts'
@@ -19,7 +20,7 @@ export function moduleScenario(id: string): string | undefined {
 /** Lists the IDs of the scenarios in the user's module and in packages. */
 export function moduleScenarios(): readonly string[] {
   return scenarioDirs()
-    .flatMap((dir) => readdirSync(dir))
+    .flatMap((dir) => namesIn(dir))
     .filter((name) => name.endsWith(extension))
     .map((name) => name.slice(0, -extension.length))
 }

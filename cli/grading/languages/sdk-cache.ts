@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, statSync, utimesSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import { entriesIn } from '../../../shared/list-files.ts'
 import { replacePath } from '../../../shared/replace-path.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { isSkippedDirectory, sdkDir, type CompiledLanguage, type SourceFile } from './language.ts'
@@ -66,7 +67,7 @@ function cacheDir(): string {
 }
 
 function readSdk(root: string, prefix = ''): SourceFile[] {
-  const entries = readdirSync(join(root, prefix), { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))
+  const entries = entriesIn(join(root, prefix))
   return entries.flatMap((entry) => {
     const path = prefix + entry.name
     if (entry.isDirectory()) return isSkippedDirectory(entry.name) ? [] : readSdk(root, `${path}/`)

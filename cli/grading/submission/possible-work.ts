@@ -10,7 +10,7 @@ import type { Scan } from './scan.ts'
 const toolFiles = [
   /^(?:manifest|package|package-lock|typedoc|[jt]sconfig.*|peerlab.*)\.json$/,
   /.\.(?:lock|config\.[cm]?[jt]s)$/,
-  /^(?:pnpm-lock\.yaml|Cargo\.toml|go\.(?:mod|sum|work)|LICENSE|Thumbs\.db|desktop\.ini)$/,
+  /^(?:pnpm-lock\.yaml|Cargo\.toml|go\.(?:mod|sum|work)|LICENSE)$/,
 ]
 
 /**

@@ -1,3 +1,4 @@
+import { isSystemFile } from '../../../shared/junk-files.ts'
 import { codeFile } from '../../../compiler/labs/source-rules.ts'
 import { messageBoard } from '../../../course/labs/message-board.ts'
 import { topDirectories } from '../../../shared/directories.ts'
@@ -49,9 +50,9 @@ export async function scanSubmission(root: Entry): Promise<Scan> {
 
 const unsupportedArchive = /\.(?:rar|7z|gz|tgz|tar|xz|bz2)$/i
 /** Student repositories include Peerlab itself as a tarball. */
-const skippedName = /^(?:\..*|node_modules|__MACOSX|peerlab(?:-[\da-f.]+)?\.tgz)$/
+const skippedName = /^(?:\..*|node_modules|peerlab(?:-[\da-f.]+)?\.tgz)$/
 const hiddenByTool =
-  /^\.(?:_|git|vs|idea|peerlab|vitest|devcontainer|classroom|ci$|cache|cargo|env|pnpm|yarn|editorconfig|DS_Store|.*(?:rc|ignore|version)\b)/
+  /^\.(?:git|vs|idea|peerlab|vitest|devcontainer|classroom|ci$|cache|cargo|env|pnpm|yarn|editorconfig|.*(?:rc|ignore|version)\b)/
 /**
  * The directories next to `labs` in a copy of the course or of a module. Several contain reference solutions, and
  * earlier releases had `bench`.
@@ -109,6 +110,7 @@ class Scanner {
     for (const entry of entries) {
       if (this.#exceeds(++this.#entries, submissionLimits.entries, 'files and directories')) return
       const { name, kind } = entry
+      if (isSystemFile(name)) continue
       if (name.startsWith('.') && !hiddenByTool.test(name) && !isCourse) this.hidden.push(path + name)
       if (skippedName.test(name) || (kind === 'folder' && skippedFolders.has(name))) continue
       const inner = { path, depth: depth + 1, isCourse: isCourse || (hasLabs && courseFolders.has(name)) }

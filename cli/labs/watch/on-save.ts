@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { entriesIn } from '../../../shared/list-files.ts'
 import { FileChangeDetector } from '../../../stage/labs/saved-files.ts'
 import { languageOfFile } from '../../grading/languages/language.ts'
 import { codeFile, isTestFile } from '../../../compiler/labs/source-rules.ts'
@@ -31,7 +31,7 @@ export function onFilesChanged(listFiles: () => readonly string[], onChange: () 
 /** Returns an empty list if the directory is missing, since it may reappear. */
 function listCodeFiles(dir: string): readonly string[] {
   try {
-    return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
+    return entriesIn(dir).flatMap((entry) => {
       const path = join(dir, entry.name)
       const isGenerated = entry.name === 'node_modules' || (entry.name === 'target' && basename(dir) === 'rust')
       if (entry.isDirectory()) return isGenerated ? [] : listCodeFiles(path)

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import type { Context } from '../../shared/context.ts'
 import { addedModules, courseContents, isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
@@ -64,7 +65,7 @@ function checkOutputDir(siteDir: string): void {
   const fix = 'Choose a new or empty directory with --out.'
   if (!statSync(siteDir).isDirectory()) throw new UsageError(`${siteDir} is a file, not a directory.`, fix)
   if (existsSync(join(siteDir, recordFile)) || looksLikeSite(siteDir)) return
-  const other = readdirSync(siteDir).find((name) => !hostingFiles.test(name))
+  const other = namesIn(siteDir).find((name) => !hostingFiles.test(name))
   if (other !== undefined)
     throw new UsageError(`${siteDir} isn't a Peerlab site and contains other files, such as ${other}.`, fix)
 }

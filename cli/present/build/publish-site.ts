@@ -1,6 +1,7 @@
 /** The steps that `peerlab build` and `npm run build` share. */
-import { copyFileSync, cpSync, existsSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { labWorkPath, notesPath, progressPath } from '../../../stage/protocol/messages.ts'
 import { warnAboutShownSolutions } from '../../class/handout/shown-solutions.ts'
 import type { Context } from '../../shared/context.ts'
@@ -96,7 +97,7 @@ function appSteps(context: Context): readonly SiteStep[] {
   return apps.map(({ title, subdirectory, build }) => ({
     title,
     async run(dir) {
-      cpSync(await build(context, { isQuiet: true }), join(dir, subdirectory), { recursive: true, filter })
+      copyDirectory(await build(context, { isQuiet: true }), join(dir, subdirectory), { filter })
     },
   }))
 }

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as v from 'valibot'
+import { entriesIn } from '../../../shared/list-files.ts'
 
 /** Lists the files that the last build wrote. Earlier releases left this file empty. */
 export const recordFile = '.peerlab-site'
@@ -33,8 +34,7 @@ export function hashFile(path: string): string {
 
 /** Lists regular files, using the same path format as a record. Skips symbolic links and `.git`. */
 export function listFiles(dir: string, prefix = ''): string[] {
-  if (!existsSync(dir)) return []
-  return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
+  return entriesIn(dir).flatMap((entry) => {
     if (entry.name === '.git') return []
     if (entry.isDirectory()) return listFiles(join(dir, entry.name), `${prefix}${entry.name}/`)
     return entry.isFile() ? [prefix + entry.name] : []

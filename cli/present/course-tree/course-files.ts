@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { join, posix } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import { isTestFile } from '../../../compiler/labs/source-rules.ts'
 import { attachmentsOf } from '../../../course/labs/attachments.ts'
 import { starterNames, type Manifest } from '../../../course/labs/manifest.ts'
@@ -142,7 +143,7 @@ function filesIn(root: string, path: string): readonly string[] {
   // Editing a lab's tests or the message board must not cause a rebuild.
   if (isTestFile(path) || path === messageBoard.dir) return []
   if (!stats.isDirectory()) return stats.isFile() ? [path] : []
-  return readdirSync(join(root, path)).flatMap((name) => filesIn(root, `${path}/${name}`))
+  return namesIn(join(root, path)).flatMap((name) => filesIn(root, `${path}/${name}`))
 }
 
 function statOf(path: string): ReturnType<typeof statSync> {

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { join, parse } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import { slugOf } from '../../../course/decks/slide-ids.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { projectRoot } from '../../shared/project.ts'
@@ -27,7 +28,7 @@ export const mainPlanIds: readonly string[] = [
 
 /** Lists the main plans first, and the others by name. */
 export function builtInPlans(): readonly PlanLocation[] {
-  const ids = readdirSync(builtInDir)
+  const ids = namesIn(builtInDir)
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => parse(file).name)
     .sort()

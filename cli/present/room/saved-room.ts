@@ -1,5 +1,6 @@
-import { readdirSync, statSync, utimesSync } from 'node:fs'
+import { statSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import { slidePositionEntry, type SlidePosition } from '../../../stage/protocol/messages.ts'
 import type { Phone } from '../../../stage/audience/phones.ts'
 import type { NamedSlide } from '../../../stage/session/renumber-slides.ts'
@@ -91,7 +92,7 @@ const fileSuffix = (port: number, shows = 'course'): string => `-${port}-${shows
 /** Lists the session files, oldest first. */
 export function sessionFiles(folder = sessionsDir): readonly string[] {
   try {
-    return readdirSync(folder)
+    return namesIn(folder)
       .filter((name) => name.endsWith('.jsonl'))
       .sort()
   } catch {

@@ -3,6 +3,7 @@ import { cp, readFile, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
+import { isJunk } from '../../../shared/junk-files.ts'
 import { readProgress, type BuildProgress } from '../../../shared/build-progress.ts'
 import { buildsInProgress, cachedBuild, buildDirOf, type BuildTarget } from '../../shared/build-cache.ts'
 import type { Context } from '../../shared/context.ts'
@@ -102,7 +103,7 @@ async function ensureBuilt(
     const own = build(part, files, join(folder, part.addsTo.subdirectory), options)
     // If one fails, the other must not be left writing to a directory that we're about to remove.
     await Promise.allSettled([base, own])
-    await cp(await base, folder, { recursive: true })
+    await copyBuild(await base, folder)
     await own
   }
   const onCacheMiss = (folder: string): void => {
@@ -137,8 +138,7 @@ async function build(
   { signal, lowPriorityUntil }: BuilderControls,
 ): Promise<void> {
   // An installed package doesn't have all of the manual's sources.
-  if (isInstalled && addsTo !== undefined)
-    return await cp(join(buildDirOf(read), addsTo.subdirectory), outDir, { recursive: true })
+  if (isInstalled && addsTo !== undefined) return await copyBuild(join(buildDirOf(read), addsTo.subdirectory), outDir)
   if (packageName === '@slidev/cli') assertSupportedSlidev()
   if (!ignoresModules) await checkModules(files)
   const root = files === undefined || ignoresModules ? projectRoot : assembleCourse(files)
@@ -180,4 +180,9 @@ async function compress(folder: string): Promise<void> {
     }
   }
   await Promise.all([compressRemaining(), compressRemaining(), compressRemaining()])
+}
+
+/** Asynchronous, because the server keeps answering requests during a build. */
+async function copyBuild(source: string, target: string): Promise<void> {
+  await cp(source, target, { recursive: true, filter: (path) => !isJunk(basename(path)) })
 }

@@ -2,8 +2,9 @@
  * A deck with its own theme, addons, or global styles can't share a page with the other decks without losing that
  * design. When it's shown alone, Slidev therefore runs it as it is, with our addon for the demos.
  */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { findTags } from '../../../shared/component-tags.ts'
 import { readText } from '../../../shared/read-text.ts'
@@ -48,7 +49,7 @@ function hasOwnDesign(path: string): boolean {
   return (
     !/^(?:@slidev\/theme-)?default$/.test(theme ?? 'default') ||
     [addons ?? []].flat().some((name) => name !== addon && name !== 'peerlab') ||
-    readdirSync(dirname(path)).some((name) => designFiles.test(name)) ||
+    namesIn(dirname(path)).some((name) => designFiles.test(name)) ||
     // Only the addon can run a scenario that a slide's script defines.
     /<script\b(?:(?!<\/script>)[^])*defineScenario\(/.test(text)
   )
@@ -83,9 +84,7 @@ async function installAddon(context: Context): Promise<void> {
   const demos = await builtDemos(context, { builtInOnly: true })
   removeFolder(folder)
   await writeAddon(folder, demos)
-  const packages = existsSync(moduleCopiesDir)
-    ? readdirSync(moduleCopiesDir).map((name) => join(moduleCopiesDir, name))
-    : []
+  const packages = namesIn(moduleCopiesDir).map((name) => join(moduleCopiesDir, name))
   const list = scenarioList([...packages, workspaceRoot], join(folder, 'part'))
   writeFileSync(join(folder, 'part', 'module-scenarios.ts'), list)
   writeFileSync(markerFile, '')

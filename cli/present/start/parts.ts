@@ -1,6 +1,6 @@
 /** The parts of the site that Peerlab builds, and how it builds each one. */
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import { directoriesFor } from '../../../shared/directories.ts'
 import type { BuildTarget } from '../../shared/build-cache.ts'
 import { projectRoot } from '../../shared/project.ts'
@@ -21,7 +21,7 @@ export interface Part extends BuildTarget {
 
 /** Students' files in `labs/` aren't build inputs, because the server reads them on demand. */
 const labSources = ['manifest.json', 'README.md', 'tasks.md', 'HINTS.md', 'contract']
-const labs = readdirSync(join(projectRoot, 'labs')).flatMap((lab) => labSources.map((name) => `labs/${lab}/${name}`))
+const labs = namesIn(join(projectRoot, 'labs')).flatMap((lab) => labSources.map((name) => `labs/${lab}/${name}`))
 const sources = [...directoriesFor('pages'), 'package-lock.json', ...labs]
 
 /** What the manual shows, apart from the apps' own sources. */

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 
 /**
  * Generates the addon's `module-scenarios.ts`, which lets a deck refer to its module's scenarios by ID, as the CLI
@@ -11,8 +11,7 @@ import { basename, join, relative } from 'node:path'
 export function scenarioList(roots: readonly string[], from: string): string {
   const files = roots
     .map((root) => join(root, 'scenarios'))
-    .filter(existsSync)
-    .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+    .flatMap((folder) => namesIn(folder).map((name) => join(folder, name)))
     .filter((path) => path.endsWith('.ts'))
   const byName = new Map(files.toReversed().map((path) => [basename(path, '.ts'), path]))
   const lines = Array.from(byName, ([name, path]) => {

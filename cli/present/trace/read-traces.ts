@@ -1,6 +1,7 @@
-import { createReadStream, globSync, readdirSync, statSync } from 'node:fs'
+import { createReadStream, globSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import zlib from 'node:zlib'
+import { entriesIn } from '../../../shared/list-files.ts'
 import { TraceProblem, type PubsubTrace } from '../../../recording/traces/pubsub-trace.ts'
 import { readPubsubTrace } from '../../../recording/traces/read-pubsub-trace.ts'
 import { generatedFile } from '../../../shared/file-limits.ts'
@@ -44,7 +45,7 @@ function expand(path: string): readonly string[] {
 /** Skips hidden files, as a shell's `*` does, and doesn't follow links to directories, which could form a cycle. */
 function filesUnder(path: string): readonly string[] {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) return [path]
-  return readdirSync(path, { withFileTypes: true })
+  return entriesIn(path)
     .filter(({ name }) => !name.startsWith('.'))
     .flatMap((entry) => (entry.isDirectory() ? filesUnder(join(path, entry.name)) : join(path, entry.name)))
     .sort()

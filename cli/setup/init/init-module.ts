@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { scenarios } from '@peerlab/engine'
+import { junkPatterns } from '../../../shared/junk-files.ts'
 import { filesUnder } from '../../../shared/list-files.ts'
 import { isWithin } from '../student-repo/student-files.ts'
 import { packageManagerOf } from '../../shared/add-command.ts'
@@ -22,7 +23,7 @@ import {
 } from '../../labs/workspace/workspace-files.ts'
 import { repairPaths } from './repair-paths.ts'
 
-const gitignore = 'node_modules/\n.peerlab/\n.slidev/\ndist/\n'
+const gitignore = ['node_modules/', '.peerlab/', '.slidev/', 'dist/', ...junkPatterns, ''].join('\n')
 
 /** The template: a small working module with the standard directory layout. */
 const templateDir = join(import.meta.dirname, 'new-module')

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { entriesIn, namesIn } from '../../../shared/list-files.ts'
 import { testFileOf } from '../../../course/labs/manifest.ts'
 import { messageBoard } from '../../../course/labs/message-board.ts'
 import { blobId, committedTestFile } from '../../../course/labs/starter.ts'
@@ -8,11 +9,11 @@ import { messageBoardFiles } from '../../labs/workspace/message-board-files.ts'
 import { fileId } from '../../labs/workspace/sync-files.ts'
 import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 
-/** Matches Peerlab's own files in a lab's directory, and files that npm never packs. */
-const allowedName = /^(?:README\.md|tasks\.md|manifest\.json|vitest\.config\.mts|contract|node_modules|\.DS_Store)$/
+/** Matches Peerlab's own files in a lab's directory, and the dependencies, which npm never packs. */
+const allowedName = /^(?:README\.md|tasks\.md|manifest\.json|vitest\.config\.mts|contract|node_modules)$/
 
 /** What installing and running the message board creates. `files` in package.json leaves these out. */
-const unpackedName = /^(?:node_modules|package-lock\.json|\.boards|\.DS_Store)$/
+const unpackedName = /^(?:node_modules|package-lock\.json|\.boards)$/
 
 /** Throws if a lab directory contains the presenter's own work, because npm would include that work in the package. */
 export function checkStarters(root: string, manifests: readonly Manifest[]): void {
@@ -34,7 +35,7 @@ export function checkStarters(root: string, manifests: readonly Manifest[]): voi
       )
     }
     const expected = [...names, testFileOf(manifest)]
-    const extra = readdirSync(dir).find((name) => !allowedName.test(name) && !expected.includes(name))
+    const extra = namesIn(dir).find((name) => !allowedName.test(name) && !expected.includes(name))
     if (extra !== undefined) {
       throw new ExecutionError(
         `labs/${id}/${extra} isn't part of the lab, but the package would publish it.`,
@@ -56,7 +57,7 @@ export function checkMessageBoard(root: string): void {
 }
 
 function filesIn(root: string, dir: string): string[] {
-  return readdirSync(join(root, dir), { withFileTypes: true })
+  return entriesIn(join(root, dir))
     .filter(({ name }) => !unpackedName.test(name))
     .flatMap((entry) => (entry.isDirectory() ? filesIn(root, `${dir}/${entry.name}`) : `${dir}/${entry.name}`))
 }

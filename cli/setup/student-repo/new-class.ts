@@ -1,15 +1,7 @@
 import { randomBytes } from 'node:crypto'
-import {
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmdirSync,
-  writeFileSync,
-} from 'node:fs'
+import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import { includesMessageBoard } from '../../../course/labs/message-board.ts'
 import { messageBoardFiles } from '../../labs/workspace/message-board-files.ts'
 import type { Context } from '../../shared/context.ts'
@@ -29,7 +21,7 @@ import { labVitestFile, starterFiles, vitestConfig, vitestConfigFile } from '../
 import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import { isInstalled, projectRoot } from '../../shared/project.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
-import { replacePath } from '../../../shared/replace-path.ts'
+import { replaceEmptyDirectory } from '../../../shared/replace-path.ts'
 import { agentsEntry, agentsFile, omitsAgentsFile } from './agents-file.ts'
 import { createRepository } from './class-git.ts'
 import { prepareHandout, type Handout } from '../../class/handout/handout.ts'
@@ -144,8 +136,7 @@ function create({ out }: Context, target: string, files: Files): string {
     const history = applySync(stagingDir, files, new Map(), planSync(stagingDir, files, new Map()))
     writeHistory(join(stagingDir, classHistoryFile), history)
     const commit = createRepository(stagingDir)
-    if (existsSync(target)) rmdirSync(target)
-    replacePath(stagingDir, target)
+    replaceEmptyDirectory(stagingDir, target)
     const state = commit === undefined ? "no commit, because git wasn't found" : `commit ${commit.slice(0, 10)}`
     out.line(`Created the student repository in ${target} (${state}).`)
   } finally {
@@ -204,7 +195,7 @@ function openTarget(target: string): ClassRepository | undefined {
   if (found === undefined) return undefined
   if (!found.isDirectory())
     throw new UsageError(`${target} is a file, not a directory.`, 'Choose a new or empty directory.')
-  if (readdirSync(target).length === 0) return undefined
+  if (namesIn(target).length === 0) return undefined
   if (isWithin(target, realpathSync(projectRoot))) {
     throw new UsageError(
       `${target} contains the copy of Peerlab that is running this command.`,

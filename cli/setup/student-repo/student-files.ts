@@ -1,5 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, posix, relative, sep } from 'node:path'
+import { junkPatterns } from '../../../shared/junk-files.ts'
+import { entriesIn } from '../../../shared/list-files.ts'
 import { directoriesFor } from '../../../shared/directories.ts'
 import { foldersOf, placeholderDir } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
@@ -54,8 +56,7 @@ function relativeImports(path: string): string[] {
 }
 
 function filesIn(folder: string): string[] {
-  if (!existsSync(join(projectRoot, folder))) return [] // an installed package has no tests
-  return readdirSync(join(projectRoot, folder), { withFileTypes: true }).flatMap((entry) => {
+  return entriesIn(join(projectRoot, folder)).flatMap((entry) => {
     if (entry.name.startsWith('.') || excludedName.test(entry.name)) return []
     const path = `${folder}/${entry.name}`
     if (entry.isDirectory()) return filesIn(path)
@@ -97,7 +98,7 @@ dist/
 .slidev/
 .peerlab/
 *.log
-.DS_Store
+${junkPatterns.join('\n')}
 `
 
 export const workflowFile = '.github/workflows/labs.yml'

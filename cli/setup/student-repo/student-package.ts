@@ -1,6 +1,7 @@
-import { cpSync, existsSync, mkdtempSync } from 'node:fs'
+import { existsSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { includesMessageBoard, messageBoard } from '../../../course/labs/message-board.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { ExecutionError } from '../../shared/failure.ts'
@@ -68,7 +69,7 @@ export function packForStudents(
   const dir = mkdtempSync(join(tmpdir(), 'peerlab-class-'))
   try {
     const copy = join(dir, 'package')
-    cpSync(projectRoot, copy, { recursive: true, filter: (path) => path !== keyFile && !excluded.includes(path) })
+    copyDirectory(projectRoot, copy, { filter: (path) => path !== keyFile && !excluded.includes(path) })
     if (!answers) removeAnswers(copy)
     writeManifest(copy, readPackedManifest(copy))
     return npmPack(copy)

@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { createHash } from 'node:crypto'
 import { basename, dirname, relative, resolve } from 'node:path'
 import { addScenario, engineVersion, isLink, ScenarioProblem, scenarios, toLink, type RunSpec } from '@peerlab/engine'
+import { namesIn } from '../../../shared/list-files.ts'
 import { bundleCode, bundleScenario, ScenarioFileError } from '../../../compiler/scenarios/bundle-scenario.ts'
 import { scenarioIn } from '../../../compiler/scenarios/scenario-in.ts'
 import { checkFile, readText } from '../../../shared/read-text.ts'
@@ -148,7 +149,7 @@ function assertFileExists(file: string): void {
     throw new UsageError(`${file} is a directory.`, `Pass the path of a scenario file instead.`)
   if (checkFile(file) !== undefined) return
   const folder = dirname(resolve(file))
-  const names = existsSync(folder) ? readdirSync(folder).filter((name) => codeFilePattern.test(name)) : []
+  const names = namesIn(folder).filter((name) => codeFilePattern.test(name))
   throw new UsageError(`File not found: ${file}.${didYouMean(basename(file), names)}`, `Searched in ${folder}`)
 }
 

@@ -1,8 +1,9 @@
 /** Tests how the manual is built for the website. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
+import { namesIn } from '../../../shared/list-files.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { pagePath } from '../../../apps/book/manual/links.ts'
 import { manualFiles } from '../../../apps/book/manual/manual-files.ts'
@@ -56,7 +57,7 @@ test('every published link leads to a page and a heading that exist', () => {
 
 test('lists every page in docs/ and has no broken links', () => {
   const { groups, brokenLinks } = realManual
-  const docs = readdirSync(join(projectRoot, 'docs')).filter((name) => name.endsWith('.md') && name !== 'README.md')
+  const docs = namesIn(join(projectRoot, 'docs')).filter((name) => name.endsWith('.md') && name !== 'README.md')
   const listed = groups.flatMap(({ entries }) => entries.map(({ page }) => page.path))
   expect(listed).toEqual(expect.arrayContaining(docs.map((name) => pagePath(`docs/${name}`))))
   expect(brokenLinks).toEqual([])

@@ -1,7 +1,8 @@
 /** Tests the Vite configs. Vite itself is mocked because it takes a second to load. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
+import { namesIn } from '../../../shared/list-files.ts'
 import { demoDependencies } from '../../../slides/theme/plugins/demo-dependencies.ts'
 import { mockModules } from '../../ui/support/mock-modules.ts'
 
@@ -79,7 +80,7 @@ test("the deck config lets the development server read the theme's and KaTeX's f
   const imported = readFileSync(join(slides, 'theme', 'styles', 'index.css'), 'utf8').match(/@fontsource[^/]*\/[^/]+/g)
   const expected = [...imported.map((name) => join(name, 'files')), join('katex', 'dist', 'fonts')]
   expect(expected.filter((path) => !allow.some((dir) => dir.endsWith(path)))).toEqual([])
-  expect(allow.flatMap((dir) => readdirSync(dir)).filter((name) => !/\.(?:woff2?|ttf)$/.test(name))).toEqual([])
+  expect(allow.flatMap((dir) => namesIn(dir)).filter((name) => !/\.(?:woff2?|ttf)$/.test(name))).toEqual([])
 })
 
 test("registers all of our plugins with Slidev, using PEERLAB_WORKSPACE for labs when it's set", async () => {

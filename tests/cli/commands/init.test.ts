@@ -3,6 +3,7 @@ import { addScenario, Run, scenarios, type Scenario } from '@peerlab/engine'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { npmJunkRule } from '../../../shared/junk-files.ts'
 import type * as Init from '../../../cli/setup/init/init-module.ts'
 import { describeLabs, initWorkspace } from '../../../cli/setup/init/init-workspace.ts'
 import { deckDependencies, writeModulePackage } from '../../../cli/shared/module-package.ts'
@@ -94,7 +95,7 @@ describe("a module's package.json", () => {
         devDependencies: deckDependencies,
       },
       scripts: { prepack: 'peerlab module check a' },
-      files: ['protocols', 'scenarios', 'labs/a', 'slides/a', 'solutions/a', '!**/node_modules'],
+      files: ['protocols', 'scenarios', 'labs/a', 'slides/a', 'solutions/a', '!**/node_modules', npmJunkRule],
     })
     expect(deckDependencies['@slidev/cli']).toBe(slides.dependencies['@slidev/cli'])
   })

@@ -1,6 +1,7 @@
 /** Extracts the examples from the README, the handwritten pages of the manual, and the labs' READMEs. */
-import { globSync, readdirSync, readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesIn } from '../../../shared/list-files.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 
 export interface Block {
@@ -18,7 +19,7 @@ const generatedPages = new Set(['cli-reference.md', 'scenario-reference.md', 'pu
 /** Paths from the repository's root. */
 export const pages: readonly string[] = [
   'README.md',
-  ...readdirSync(join(projectRoot, 'docs'))
+  ...namesIn(join(projectRoot, 'docs'))
     .filter((name) => name.endsWith('.md') && !generatedPages.has(name))
     .map((name) => `docs/${name}`),
   'CONTRIBUTING.md',

@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
+import { namesIn } from '../../../../shared/list-files.ts'
 import { buildPrograms } from '../../../../cli/grading/programs/build-programs.ts'
 import { contractFile, engineFile, graderPrograms, programSources } from '../../../../cli/grading/programs/programs.ts'
 import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
@@ -22,7 +23,7 @@ test("the grader's programs share one copy of the engine, and the build cache tr
   expect(projectInputs.filter((path) => !isKnown(path))).toEqual([])
   expect(inputs.filter((path) => path.includes('/esbuild/'))).toEqual([])
 
-  const names = readdirSync(dir)
+  const names = namesIn(dir)
   const programs = [
     'judge.js',
     'thread.js',

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { namesIn } from '../../../../shared/list-files.ts'
 import { announceUpdates } from '../../../../cli/setup/init/init-workspace.ts'
 import { vitestSetupAdvice } from '../../../../cli/setup/init/vitest-advice.ts'
 import { contentId, writeHistory } from '../../../../cli/labs/workspace/sync-files.ts'
@@ -52,7 +53,7 @@ test('a warning about outdated labs lasts until an update, which adds every file
     const hints = readLabText(lab).tasks.flatMap((task) => task.hints.map((hint) => hint.text))
     const text = [readFileSync(join(dir, 'labs', id, 'README.md'), 'utf8'), ...hints].join()
     const mentioned = text.match(/[\w/-]+\.(?:ts|js|md|json|csv)\b/g) ?? []
-    const contained = readdirSync(join(labsFolder, id)).filter((name) => name.endsWith('.ts'))
+    const contained = namesIn(join(labsFolder, id)).filter((name) => name.endsWith('.ts'))
     return [...mentioned, ...contained]
       .map((name) => (name.includes('/') ? name : `labs/${id}/${name}`))
       .filter((path) => !existsSync(join(dir, path)))
