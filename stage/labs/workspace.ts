@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
+import { isJunk } from '../../shared/junk-files.ts'
 import { contain } from '../../shared/contain.ts'
 import { readLabCode, type BundleFile, type LabCode } from '../../compiler/labs/lab-code.ts'
 import { listImportedPaths } from '../../course/labs/lab-directory.ts'
@@ -85,7 +86,7 @@ function filesIn(lab: string): readonly string[] {
 
 function entriesOf(folder: string, recursive = false): readonly string[] {
   try {
-    return readdirSync(folder, { recursive, encoding: 'utf8' })
+    return readdirSync(folder, { recursive, encoding: 'utf8' }).filter((path) => !isJunk(path))
   } catch {
     return []
   }
