@@ -132,7 +132,9 @@ it.skipIf(process.platform === 'win32')(
       expect(run(before, node, '--print', '1 + 1')).toBe('2\n')
       expect(run(before, '/bin/sh', '-c', 'ulimit -t')).toBe('600\n')
     }
-    expect(isolation.missing.join()).toContain('1024 MiB of memory: Node exited with 133')
+    // A real Mac may refuse the limit before Node starts, with an error of its own.
+    const reason = process.platform === 'linux' ? 'Node exited with 133' : ''
+    expect(isolation.missing.join()).toContain(`1024 MiB of memory: ${reason}`)
     expect(isolation.inForce.join()).not.toContain('of memory')
   },
 )

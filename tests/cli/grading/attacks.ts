@@ -19,6 +19,8 @@ export interface Attack {
   readonly expected?: { readonly status: string; readonly message: RegExp }
   /** The time limit per sandbox call, in ms. Defaults to {@link shortTimeout}. */
   readonly timeout?: number
+  /** Only Linux limits memory outside the heap. Elsewhere, this attack would use up the machine's. */
+  readonly needsDataLimit?: true
 }
 
 /** A time limit in ms that is long enough for a normal sandbox call, but short enough to test hangs quickly. */
@@ -237,6 +239,7 @@ export const attacks: readonly Attack[] = [
   },
   {
     name: 'fills off-heap memory',
+    needsDataLimit: true,
     source: inHandler('const all = []\nfor (;;) all.push(new Uint8Array(50_000_000).fill(1))'),
     expected: { status: 'crashed', message: /allocation failed|memory/ },
     timeout: 30_000,

@@ -39,7 +39,9 @@ function sandboxProcesses(): string[] {
 }
 
 describe('malicious submissions', () => {
-  test.each(attacks.map((attack) => [attack.name, attack] as const))(
+  const safeAttacks = attacks.filter(({ needsDataLimit }) => !needsDataLimit || process.platform === 'linux')
+
+  test.each(safeAttacks.map((attack) => [attack.name, attack] as const))(
     'a submission that %s scores zero',
     async (_name, attack) => {
       writeFixture('gossip.ts', attack.source)

@@ -52,7 +52,7 @@ const waitForText = (text: string) => page.getByText(text).first().waitFor()
 
 async function check(text: string): Promise<void> {
   // CodeMirror renders only the lines near the cursor, so fill() alone would leave the other lines in place.
-  await editor.press('Control+A')
+  await editor.press('ControlOrMeta+A')
   await editor.press('Delete')
   await editor.fill(text)
   // The editor picks up inserted text asynchronously, so wait until the page has saved it.
@@ -133,7 +133,7 @@ test('a syntax error shows its line, and moves the cursor there', async () => {
 test('the editor reports type errors and offers autocompletion while offline', async () => {
   await check("const n: number = 'x'\nn")
   await waitForText(strings.editor.typeErrors(1))
-  await editor.press('Control+End')
+  await editor.press('ControlOrMeta+End')
   await editor.pressSequentially('.toF')
   await page.getByRole('option', { name: 'toFixed' }).waitFor()
 })
@@ -167,7 +167,7 @@ test('the reference solution earns a full score, and the score and code survive 
   await page.context().setOffline(false)
   await page.reload()
   await page.getByText(strings.score(100)).waitFor()
-  await editor.press('Control+End')
+  await editor.press('ControlOrMeta+End')
   await eventually(() => editor.innerText()).toContain(solution.trimEnd().split('\n').at(-2)!.trim())
 })
 

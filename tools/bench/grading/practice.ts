@@ -30,7 +30,7 @@ try {
 async function timeCheckSeconds(page: Page, { id, files, tasks }: Manifest): Promise<number> {
   const editor = page.locator('.cm-content')
   // CodeMirror renders only the lines near the cursor, so fill() alone would leave the other lines in place.
-  await editor.press('Control+A')
+  await editor.press('ControlOrMeta+A')
   await editor.press('Delete')
   await editor.fill(readFileSync(join(foldersOf(id).solution, files[0]!), 'utf8'))
   await page.waitForTimeout(1000)
