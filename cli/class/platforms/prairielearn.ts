@@ -91,7 +91,8 @@ function languagesHtml(lab: GraderLab): string {
 
 function dockerfile({ compilers }: GraderLab, image: string): string {
   const install = compilers === undefined ? '' : `RUN sh ${toolchainsFile} install ${compilers.join(' ')}\n`
-  return `# docker build --platform linux/amd64 --tag ${image} . && docker push ${image}
+  return `# docker build --platform linux/amd64 --tag ${image} .
+# docker push ${image}
 FROM node:24-bookworm-slim
 WORKDIR /opt/peerlab
 COPY peerlab/ ./
