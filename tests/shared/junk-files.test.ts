@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { tmpdir } from 'node:os'
+import { isAbsolute, join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { buildDirOf } from '../../cli/shared/build-cache.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
@@ -32,7 +33,10 @@ test('a copy has only the real files, even if the directory itself is named like
   expect(readdirSync(copy).sort()).toEqual(sources)
 })
 
-test("a build's cache key ignores junk, but not other dotfiles", () => {
+/** A build's sources are relative to the project, and on Windows, no such path leads to another drive. */
+const isOnAnotherDrive = isAbsolute(relative(projectRoot, tmpdir()))
+
+test.skipIf(isOnAnotherDrive)("a build's cache key ignores junk, but not other dotfiles", () => {
   const dir = write(createTempDir(), ['a.ts'])
   const key = (): string => buildDirOf({ name: 'test', sources: [relative(projectRoot, dir)] })
   const original = key()
