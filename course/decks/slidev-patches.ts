@@ -102,6 +102,14 @@ export const patches: readonly Patch[] = [
     replacements: [['import {', "try { localStorage.getItem('') } catch { delete window.localStorage }\nimport {"]],
   },
   {
+    files: ['composables/useDrawings.ts'],
+    reason: "Slidev's windows share the pen through localStorage, which puts the presenter's toolbar on the projector.",
+    replacements: [
+      ["useLocalStorage('slidev-drawing-enabled', false)", 'ref(false)'],
+      ["useLocalStorage('slidev-drawing-pinned', false)", 'ref(false)'],
+    ],
+  },
+  {
     files: ['composables/useWakeLock.ts'],
     reason: 'Browsers refuse a wake lock in a frame or on a low battery, which Slidev reports as an uncaught error.',
     replacements: [["request('screen')", "request('screen').catch(() => {})"]],

@@ -109,6 +109,7 @@ function setParameter(name: string, value: unknown): void {
       </p>
     </section>
     <footer class="presenter-more">
+      <DrawingControls class="presenter-pen" />
       <div v-if="demo && tab === 'slide'" class="presenter-parameters">
         <DemoControl
           v-for="{ name, parameter, range } of demo.controls?.value"
@@ -123,7 +124,6 @@ function setParameter(name: string, value: unknown): void {
         <button type="button" :aria-label="strings.tools.larger" @click="increasePresenterFontSize()">A+</button>
       </PresenterTools>
     </footer>
-    <DrawingControls />
   </main>
   <PresenterBoard
     v-if="board"

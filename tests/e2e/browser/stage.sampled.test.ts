@@ -241,6 +241,18 @@ describe.runIf(isRelease)('during a talk', () => {
     await projector!.keyboard.press('Escape')
   })
 
+  test('the pen’s toolbar stays off a projector that shares a browser profile with the presenter view', async () => {
+    const profile = browser.newContext({ viewport: { width: 1280, height: 720 } })
+    const presenter = await open(`presenter?key=${key}`, profile)
+    await presenter.getByRole('button', { name: words.tools.pen, exact: true }).click()
+    await presenter.getByRole('button', { name: 'Pin drawing' }).click()
+    const screen = await open('', profile)
+    await screen.waitForLoadState('networkidle')
+    const toolbars = [presenter, screen].map((page) => page.getByRole('button', { name: 'Draw with stylus' }).count())
+    expect(await Promise.all(toolbars)).toEqual([1, 0])
+    await (await profile).close()
+  })
+
   test('a keyboard shortcut shows the slide’s recorded run when the simulator fails to start', async () => {
     await projector!.reload()
     await projector!.evaluate(`window.Worker = class { constructor() { throw new Error('no worker today') } }`)
