@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import type { RunSpec } from '@peerlab/engine'
 import { nextPageSeed } from '@peerlab/engine/judging'
+import { until } from '@vueuse/core'
 import { onScopeDispose, ref, watch } from 'vue'
 import { drawIncidentSeed, minIncidentSeed, parseIncidentSeed } from '../../course/labs/incident-seed.ts'
 import type { RecordingData } from '../../recording/recording.ts'
@@ -15,13 +16,14 @@ import { PictureWorker } from './picture/picture-worker.ts'
 import { runWith } from './run-place.ts'
 import { strings } from './strings.ts'
 
-const { lab, codeNow } = defineProps<{
+const { lab, codeNow, isTyping } = defineProps<{
   lab: Lab
   /** Resolves to undefined if the file doesn't compile. */
   codeNow: () => Promise<RunnableCode | undefined>
   /** Changes shortly after the student stops typing. */
   codeVersion: unknown
   isHidden: boolean
+  isTyping?: boolean
 }>()
 const seed = defineModel<number>('seed', { default: drawIncidentSeed })
 const view = defineModel<BoardView>('view', { default: () => ({}) })
@@ -50,21 +52,27 @@ let preparedCode: RunnableCode
 async function runCode(spec: RunSpec): Promise<RecordingData> {
   const result = await worker.draw({ code: preparedCode, request: { spec, calls: [], maxEvents } })
   if (result === undefined) throw new Superseded()
-  if (result.problem !== undefined || result.data === undefined) throw new Error(result.problem)
+  if (result.problem !== undefined || result.data === undefined) return failAfterTyping(result.problem)
   return result.data.recording
 }
 
 async function prepareCode(): Promise<void> {
   // The first attempt also comes up empty if a newer edit supersedes it.
   const code = (await codeNow()) ?? (await codeNow())
-  if (code === undefined) throw new Error(strings.run.broken)
+  if (code === undefined) return failAfterTyping(strings.run.broken)
   preparedCode = code
   runWith(code)
+}
+
+/** Half-typed code is usually broken. The dashboard ignores this error if a newer edit has started another run. */
+async function failAfterTyping(problem: string | undefined): Promise<never> {
+  await until(() => isTyping).toBe(false)
+  throw new Error(problem)
 }
 </script>
 
 <template>
-  <div class="incident-panel">
+  <div class="incident-panel" :style="{ '--stale-opacity': isTyping ? 1 : undefined }">
     <IncidentBoard
       v-model:view="view"
       :spec="{ scenario: lab.scenario, seed }"

@@ -1,6 +1,6 @@
 <!-- Leads a student through a lab: one task, its code, and a picture of what that code does. -->
 <script setup lang="ts">
-import { useEventListener, useMediaQuery } from '@vueuse/core'
+import { refAutoReset, useEventListener, useMediaQuery } from '@vueuse/core'
 import { computed, nextTick, provide, ref, useTemplateRef, watch } from 'vue'
 import { nodeLab } from '../../network/wire/frames.ts'
 import type { SourceLine } from '../../recording/debugger/tracer.ts'
@@ -71,14 +71,20 @@ const search = useSearch(lab, isLastStep, labWork)
 const isSearchOpen = search.isOpen
 const isResults = computed(() => isLastStep.value && !isSearchOpen.value)
 const hasEditor = computed(() => task.value !== undefined || isSearchOpen.value)
+const typingPauseMs = 1000
+const isTyping = refAutoReset(false, typingPauseMs)
+watch(source, () => (isTyping.value = true))
 const picture = usePicture(
   lab,
   computed(() => sceneOf(lab, step.value, () => code.value?.source)),
   code,
   compileProblem,
+  isTyping,
 )
 const hasDashboard = picture.scene.value === undefined
 const checks = useTaskCheck(lab, step, labWork)
+// A student who moves on or asks for a check has finished typing.
+watch([step, checks.isCompiling], () => (isTyping.value = false))
 const failure = computed(() => (isSearchOpen.value ? search : checks).failure.value)
 const isOutdated = computed(() => (isSearchOpen.value ? search : checks).isOutdated.value)
 
@@ -323,7 +329,7 @@ defineExpose({ flush: labWork.flush })
             v-if="hasDashboard"
             v-show="!isHidden"
             ref="desk"
-            v-bind="{ lab, labWork, step }"
+            v-bind="{ lab, labWork, step, isTyping }"
             :is-hidden="isHidden || isResults || !shows('picture')"
             @restart="go(0)"
             @open-task="openPane('task')"

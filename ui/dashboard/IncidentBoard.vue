@@ -201,7 +201,7 @@ function goBack(): void {
   flex: 1 1 420px;
 }
 .is-stale :deep(:is(.board-alert, .board-panels, .log-panel)) {
-  opacity: 0.4;
+  opacity: var(--stale-opacity, 0.4);
   transition: opacity 0.2s 0.4s;
 }
 .board-problem {

@@ -14,7 +14,13 @@ import { strings } from './strings.ts'
 import { useDiagnosis } from './use-diagnosis.ts'
 import { useIncidentSeed } from './use-incident-seed.ts'
 
-const { lab, labWork, step } = defineProps<{ lab: Lab; labWork: LabWork; step: number; isHidden: boolean }>()
+const { lab, labWork, step } = defineProps<{
+  lab: Lab
+  labWork: LabWork
+  step: number
+  isHidden: boolean
+  isTyping?: boolean
+}>()
 const emit = defineEmits<{ restart: []; openTask: []; openCode: [line?: SourceLine] }>()
 
 const { work, code, compileProblem, codeNow } = labWork
@@ -80,7 +86,7 @@ defineExpose({
 <template>
   <IncidentPanel
     v-model:seed="seed"
-    v-bind="{ lab, view, codeNow, isHidden }"
+    v-bind="{ lab, view, codeNow, isHidden, isTyping }"
     :code-version="compileProblem ?? nodeCode"
     @update:view="selection = $event"
   >

@@ -130,7 +130,7 @@ function debug(node?: number): void {
   flex: 1;
 }
 .is-dimmed :is(.picture-view, .numbers) {
-  transition: 0.2s 0.4s; /* A short pause in the middle of a line shouldn't make it flicker. */
+  transition: 0.2s;
   transition-property: opacity, filter;
 }
 .is-dimmed .picture-view {

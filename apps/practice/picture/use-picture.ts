@@ -1,4 +1,5 @@
-import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue'
+import { until } from '@vueuse/core'
+import { computed, onScopeDispose, ref, shallowRef, watch, watchEffect, type Ref } from 'vue'
 import type { RunnableCode } from '../../../ui/labs/code/messages.ts'
 import { PictureRun, requestFor, sceneWith, type PicturedLab, type Scene } from '../../../ui/pictures/lab-picture.ts'
 import { runWith } from '../run-place.ts'
@@ -15,12 +16,14 @@ export type Picture = ReturnType<typeof usePicture>
  *
  * @param code the latest code that compiled
  * @param compileProblem why the current code doesn't compile, if it doesn't
+ * @param isTyping holds back a new problem, because half-typed code is usually broken
  */
 export function usePicture(
   lab: PicturedLab,
   baseScene: Readonly<Ref<Scene | undefined>>,
   code: Readonly<Ref<RunnableCode | undefined>>,
   compileProblem: Readonly<Ref<string | undefined>> = ref(),
+  isTyping: Readonly<Ref<boolean>> = ref(false),
 ) {
   const worker = new PictureWorker()
   /** The parameters that the student has changed. */
@@ -29,28 +32,37 @@ export function usePicture(
   const run = shallowRef<PictureRun>()
   /** The same scene before the last edit that changed it. */
   const before = shallowRef<PictureRun>()
-  const runProblem = ref<string>()
+  const lastAttempt = shallowRef<{ readonly code: RunnableCode; readonly problem: string | undefined }>()
+  const problem = ref<string>()
   let lastComplete: PictureRun | undefined
   let slowTimer: ReturnType<typeof setTimeout> | undefined
 
   async function draw(): Promise<void> {
     const drawn = scene.value
-    if (drawn === undefined || code.value === undefined) return
+    const drawnCode = code.value
+    if (drawn === undefined || drawnCode === undefined) return
     clearTimeout(slowTimer)
-    slowTimer = setTimeout(() => (runProblem.value = run.value && strings.slow), slowRunMs)
+    slowTimer = setTimeout(() => {
+      lastAttempt.value = { code: drawnCode, problem: run.value && strings.slow }
+    }, slowRunMs)
     // Some views ask a worker of their own about the run.
-    runWith(code.value)
+    runWith(drawnCode)
     const request = requestFor(lab, drawn)
-    const result = await worker.draw({ code: code.value, request })
+    const result = await worker.draw({ code: drawnCode, request })
     if (result === undefined) return
     clearTimeout(slowTimer)
-    runProblem.value = result.problem
+    const next = result.data && new PictureRun(drawn, request.spec, result.data)
+    // A function that throws doesn't stop the run, so its error would appear in the picture itself.
+    if (next && lastComplete?.scene === drawn && hasNewError(next, lastComplete)) {
+      await until(() => !isTyping.value && compileProblem.value === undefined).toBe(true)
+      if (code.value !== drawnCode || scene.value !== drawn) return
+    }
+    lastAttempt.value = { code: drawnCode, problem: result.problem }
     if (lastComplete?.scene !== drawn) {
       before.value = undefined
       lastComplete = undefined
     }
-    if (result.data === undefined) return
-    const next = new PictureRun(drawn, request.spec, result.data)
+    if (next === undefined) return
     if (result.problem === undefined) {
       if (lastComplete !== undefined && outcomeOf(lastComplete) !== outcomeOf(next)) before.value = lastComplete
       lastComplete = next
@@ -60,12 +72,25 @@ export function usePicture(
 
   watch(baseScene, () => (overrides.value = undefined), { flush: 'sync' })
   watch([scene, code], () => void draw(), { immediate: true })
+  watchEffect(() => {
+    // Code that compiles may still throw, so the caption waits for its run.
+    const isAwaitingRun = scene.value !== undefined && lastAttempt.value?.code !== code.value
+    if (compileProblem.value === undefined && isAwaitingRun) return
+    const latest = compileProblem.value ?? lastAttempt.value?.problem
+    if (latest === undefined || !isTyping.value) problem.value = latest
+  })
   onScopeDispose(() => {
     clearTimeout(slowTimer)
     worker.dispose()
   })
 
-  return { scene, run, before, overrides, problem: computed(() => compileProblem.value ?? runProblem.value) }
+  return { scene, run, before, overrides, problem }
+}
+
+function hasNewError(next: PictureRun, previous: PictureRun): boolean {
+  const errorsOf = ({ replies }: PictureRun) => replies.map((reply) => (reply.ok ? undefined : reply.error.message))
+  const known = errorsOf(previous)
+  return errorsOf(next).some((error, i) => error !== undefined && error !== known[i])
 }
 
 function outcomeOf({ recording: { data }, replies }: PictureRun): string {

@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { mockModules } from '../../ui/support/mock-modules.ts'
-import { click } from '../../ui/support/page.ts'
+import { click, settle } from '../../ui/support/page.ts'
 import { stubComponents } from '../../ui/support/stub.ts'
 
 async function open(codeNow = vi.fn()) {
@@ -39,6 +39,18 @@ test('a valid seed starts another outage, and keeps only the choice of code', as
   await click(page, 'New page')
   expect(board().spec.seed).not.toBe(1000)
   expect(page.get('input').element.value).toBe(`${board().spec.seed}`)
+})
+
+test('holds back an error until the student stops typing', async () => {
+  const { page, board } = await open()
+  const onError = vi.fn()
+  await page.setProps({ isTyping: true })
+  board().prepareCode().catch(onError)
+  await settle()
+  expect(onError).not.toHaveBeenCalled()
+  await page.setProps({ isTyping: false })
+  await settle()
+  expect(onError).toHaveBeenCalledOnce()
 })
 
 test('compiles again after a superseded edit, and reports a crash even if part of the run was recorded', async () => {

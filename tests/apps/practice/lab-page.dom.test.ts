@@ -61,6 +61,21 @@ test('each failure collapses the task, until the student reopens it or moves to 
   expect(isCollapsed()).toBe(false)
 })
 
+test('the caption reports a compile error only after a second without typing', async () => {
+  const { page } = await open()
+  const hasProblem = []
+  for (const [code, pauseMs] of [
+    ['if (', 900],
+    ['if (a', 900],
+    ['if (a)', 1000],
+  ]) {
+    await typeCode(page, code)
+    await pass(pauseMs)
+    hasProblem.push(page.get('.picture-pane').classes('is-dimmed'))
+  }
+  expect(hasProblem).toEqual([false, false, true])
+})
+
 test('names an earlier task that an edit broke, and removes its points', async () => {
   const { page, graders } = await open('receive')
   await proceed(page)

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { shallowRef } from 'vue'
+import { ref, shallowRef } from 'vue'
 import { compile } from '../../../../ui/labs/code/compile.ts'
 import { servePictures } from '../../../../ui/labs/code/serve-pictures.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
@@ -26,19 +26,25 @@ async function open() {
   const { usePicture } = await import('../../../../apps/practice/picture/use-picture.ts')
   const code = shallowRef()
   const scene = shallowRef({ seed: 1, parameters: { size: 3, topology: 'ring' }, maxEvents: 100 })
-  const { result: picture } = mountComposable(() => usePicture({ id: '03-gossip', scenario: 'gossip' }, scene, code))
+  const compileProblem = ref<string>()
+  const isTyping = ref(false)
+  const lab = { id: '03-gossip', scenario: 'gossip' }
+  const { result: picture } = mountComposable(() => usePicture(lab, scene, code, compileProblem, isTyping))
   async function edit(body: string): Promise<void> {
     const source = `export class Node {
       constructor(host) { this.host = host }
       onCommand() { ${body} }
       onTimer() { this.onCommand() }
       onMessage() {}
-    }`
-    code.value = { class: 'Node', source, scripts: compile({ 'node.ts': source }).scripts }
+    }
+    export const example = () => new Node().onCommand() ?? 0`
+    const { scripts, faults } = compile({ 'node.ts': source })
+    compileProblem.value = faults.length > 0 ? 'syntax error' : undefined
+    if (faults.length === 0) code.value = { class: 'Node', source, scripts }
     await settle()
   }
   await edit(sendsOnce)
-  return { picture, scene, edit, workers }
+  return { picture, scene, edit, workers, isTyping }
 }
 
 test('compares with the run before the last edit that had an effect, and reuses the worker', async () => {
@@ -68,6 +74,36 @@ test.each([
   await pass(8000)
   expect(picture.problem.value).toContain(reason)
   expect(picture.run.value.metric('messages')).toBe(1)
+})
+
+test('while the student types, only code that works changes the picture or its caption', async () => {
+  const { picture, edit, isTyping } = await open()
+  await edit('(')
+  isTyping.value = true
+  const screens = []
+  for (const body of ['thi', '', 'if (', 'thi', sendsOnce]) {
+    await edit(body)
+    screens.push([picture.problem.value, picture.run.value.metric('messages')])
+  }
+  expect(screens).toEqual([
+    ['syntax error', 1],
+    [undefined, 0],
+    [undefined, 0],
+    [undefined, 0],
+    [undefined, 1],
+  ])
+})
+
+test("an example shows a function's new error only once the student stops typing", async () => {
+  const { picture, scene, edit, isTyping } = await open()
+  scene.value = { ...scene.value, builtIn: true, calls: [['example']] }
+  await edit('')
+  isTyping.value = true
+  await edit('thi')
+  expect(picture.run.value.replies[0].ok).toBe(true)
+  isTyping.value = false
+  await settle()
+  expect(picture.run.value.replies[0].error.message).toBe('thi is not defined')
 })
 
 test("fixing an infinite loop redraws the picture without waiting for the loop's timeout", async () => {
