@@ -17,6 +17,8 @@ const { lab, passed } = defineProps<{
   drawers: readonly DrawerName[]
   /** Takes the place of the link to the other labs. */
   note?: string
+  /** A small screen has room for the score only beside the results. */
+  isResults?: boolean
 }>()
 
 const score = computed(() => {
@@ -49,7 +51,7 @@ const score = computed(() => {
       >
         {{ strings.drawers[name] }}
       </button>
-      <span class="soft score">
+      <span class="soft score" :class="{ 'is-final': isResults }">
         <span>{{ score }}</span>
         <small v-if="outdated">{{ ` ${describeOutdated(outdated.reason)}` }}</small>
       </span>
@@ -101,7 +103,7 @@ h1 {
     display: grid;
     padding-bottom: 4px;
     border: 0;
-    grid-template-columns: minmax(0, 1fr) auto;
+    grid-template-columns: minmax(104px, 1fr) auto;
   }
   .name {
     display: flex;
@@ -114,7 +116,9 @@ h1 {
     margin: 0;
   }
   .links {
-    gap: 6px;
+    flex-wrap: wrap;
+    justify-content: end;
+    gap: 0 6px;
   }
   :slotted(.room-button) {
     grid-area: 1 / 2;
@@ -124,6 +128,9 @@ h1 {
     grid-column: 1;
   }
   .score {
+    margin-left: 6px;
+  }
+  .score:not(.is-final) {
     display: none;
   }
 }

@@ -216,7 +216,7 @@ defineExpose({ flush: labWork.flush })
     :class="{ 'is-stacked': isStacked, 'has-code-drawer': hasCodeDrawer, 'is-code-closed': isCodeClosed }"
     :data-side-pane="hasCodeDrawer ? sidePane : undefined"
   >
-    <LabHeader v-bind="{ lab, drawer, drawers, outdated }" :passed="work.passed">
+    <LabHeader v-bind="{ lab, drawer, drawers, outdated, isResults }" :passed="work.passed">
       <LabStepper
         v-bind="{ lab, step, outdated }"
         :passed="work.passed"

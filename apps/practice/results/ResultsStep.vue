@@ -7,6 +7,7 @@ import { labPredictions } from '../../../ui/labs/code/lab-predictions.ts'
 import { labs, type Lab } from '../../../ui/labs/code/labs.ts'
 import { allFiles } from '../../../ui/labs/code/work.ts'
 import type { TaskCheck } from '../checks/use-task-check.ts'
+import CodeText from '../CodeText.vue'
 import { sentenceOf } from '../failure/failure.ts'
 import { describeMissing, download } from '../files.ts'
 import { postmortemOf } from '../picture/scene-of.ts'
@@ -39,6 +40,7 @@ const trouble = computed(() => {
   const isStretch = lab.tasks.some(({ id, tier }) => id === failure.value?.task && tier === 'stretch')
   return isOutdated.value || (isCoreDone.value && isStretch) ? undefined : failure.value
 })
+const offersCheck = computed(() => outdated.value !== undefined || isRunning.value)
 const checkLabel = computed(() => (isRunning.value ? strings.checks.working(current.value) : strings.results.checkAll))
 const seedNote = computed(
   () =>
@@ -60,7 +62,7 @@ const hasOpenPrediction = computed(() =>
 
 <template>
   <div class="results-step" tabindex="-1">
-    <p v-if="trouble" class="trouble" role="alert">{{ `${trouble.heading}. ${sentenceOf(trouble)}` }}</p>
+    <p v-if="trouble" class="trouble" role="alert"><CodeText :text="`${trouble.heading}. ${sentenceOf(trouble)}`" /></p>
     <LabResults
       v-if="isCoreDone"
       v-bind="{ lab, picture, code }"
@@ -68,14 +70,19 @@ const hasOpenPrediction = computed(() =>
       @debug="drawer.debug"
     >
       <template #summary>
-        <ResultSummary v-bind="{ lab, outdated }" :passed="work.passed" />
+        <div class="standing">
+          <ResultSummary v-bind="{ lab, outdated }" :passed="work.passed" />
+          <button v-if="offersCheck" type="button" class="button is-main" @click="checks.check()">
+            {{ checkLabel }}
+          </button>
+        </div>
         <p v-if="seedNote" class="soft note">{{ seedNote }}</p>
       </template>
       <template v-if="labPredictions(lab.id).length > 0" #predictions>
         <SettledPredictions v-model:revealed="revealed" :lab="lab.id" :lab-work="labWork" @see="drawer.play" />
       </template>
       <slot />
-      <NextSteps :lab="lab" />
+      <NextSteps :lab="lab" :is-secondary="offersCheck" />
       <p class="links">
         <button v-if="!postmortem" type="button" class="text-link" @click="drawer.open('questions')">
           {{ strings.results.questions }}
@@ -85,12 +92,7 @@ const hasOpenPrediction = computed(() =>
         <button v-if="lab.text.outro" type="button" class="text-link" @click="drawer.open('explore')">
           {{ strings.drawers.explore }}
         </button>
-        <span class="submit">
-          <button v-if="outdated || isRunning" type="button" class="button" @click="checks.check()">
-            {{ checkLabel }}
-          </button>
-          <button type="button" class="text-link" @click="downloadLab">{{ strings.results.download }}</button>
-        </span>
+        <button type="button" class="text-link" @click="downloadLab">{{ strings.results.download }}</button>
       </p>
       <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
       <p class="soft note">{{ outdatedNote ?? strings.results.practiceOnly }}</p>
@@ -102,6 +104,7 @@ const hasOpenPrediction = computed(() =>
           <li v-if="tier !== 'stretch' && !work.passed.includes(id)"><a :href="linkTo(lab, i)">{{ title }}</a></li>
         </template>
       </ul>
+      <p v-if="outdatedNote" class="soft note">{{ outdatedNote }}</p>
       <p class="links">
         <button type="button" class="button is-main" @click="checks.check()">{{ checkLabel }}</button>
         <button type="button" class="text-link" @click="downloadLab">{{ strings.results.download }}</button>
@@ -110,7 +113,6 @@ const hasOpenPrediction = computed(() =>
         </button>
       </p>
       <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
-      <p v-if="outdatedNote" class="soft note">{{ outdatedNote }}</p>
       <p v-if="seedNote" class="soft note">{{ seedNote }}</p>
       <PostmortemView v-if="postmortem" :postmortem="postmortem" :is-solved="false" />
     </div>
@@ -123,7 +125,7 @@ const hasOpenPrediction = computed(() =>
   outline: none;
 }
 .links,
-.submit {
+.standing {
   display: flex;
   flex-wrap: wrap;
   align-items: center;

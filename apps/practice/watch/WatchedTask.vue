@@ -52,6 +52,7 @@ const culprit = computed(() => {
     <LabHeader
       v-bind="{ lab, drawer }"
       :drawers="[]"
+      :is-results="!task"
       :passed="watched.passed"
       :outdated="watched.outdated"
       :note="watched.code.name.split('/').at(-1)!"

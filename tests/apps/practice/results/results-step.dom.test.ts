@@ -122,23 +122,21 @@ test("makes the wire lab's live run the next step", async () => {
 const changed = { tasks: ['relay', 'tune'], reason: 'changed' }
 
 test.each([
-  ['current', {}, ['All 3 tasks pass', 'Download to submit']],
+  ['current', {}, ['All 3 tasks pass', 'Start lab 3']],
   [
     'outdated',
     { outdated: changed },
-    [
-      'Your code has changed since the last check 2 tasks that passed earlier need another check.',
-      'Check all tasks Download to submit',
-    ],
+    ['Your code has changed since the last check 2 tasks that passed earlier need another check.', 'Check all tasks'],
   ],
-  [
-    'from an earlier release',
-    { isConfirmed: false },
-    ['3 of 3 tasks passed earlier', 'Check all tasks Download to submit'],
-  ],
+  ['from an earlier release', { isConfirmed: false }, ['3 of 3 tasks passed earlier', 'Check all tasks']],
 ])('claims only what is known about passes that are %s', async (_, options, texts) => {
   const { page } = await open(['send', 'relay', 'tune'], options)
-  expect(textsOf(page, '.summary, .submit')).toEqual(texts)
+  expect(textsOf(page, '.summary, .is-main')).toEqual(texts)
+})
+
+test("renders the code in a failure's banner as code", async () => {
+  const { page } = await open(['send'], { failure: ref({ heading: 'Failed', message: '`tried` is empty' }) })
+  expect(textsOf(page, '[role=alert], [role=alert] code')).toEqual(['Failed. tried is empty', 'tried'])
 })
 
 test('drops a failure once the code has changed', async () => {
