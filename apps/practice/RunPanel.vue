@@ -6,6 +6,7 @@ import Demo from '../../ui/demo/Demo.vue'
 import IncidentBoard from '../../ui/dashboard/IncidentBoard.vue'
 import LabDebugger from '../../ui/debugger/LabDebugger.vue'
 import { strings as debuggerStrings } from '../../ui/debugger/strings.ts'
+import CodeText from './CodeText.vue'
 import { strings } from './strings.ts'
 
 const { run, number, isDebugging } = defineProps<{
@@ -38,7 +39,7 @@ function debugRun(): void {
 <template>
   <div v-if="isIncident(findScenario(run.spec.scenario))" class="run-panel has-dashboard">
     <p>
-      <span>{{ run.failure }}</span>
+      <CodeText :text="run.failure ?? ''" />
       <button v-if="isOutdated" type="button" class="button" @click="$emit('again')">{{ strings.run.again }}</button>
     </p>
     <IncidentBoard :key="number" :spec="run.spec" :lab="run.spec.lab" />
@@ -51,7 +52,7 @@ function debugRun(): void {
   </div>
   <div v-else class="run-panel">
     <p>
-      <span>{{ run.failure ?? (run.spec.lab ? strings.run.own : strings.run.course) }}</span>
+      <CodeText :text="run.failure ?? (run.spec.lab ? strings.run.own : strings.run.course)" />
       <button v-if="isOutdated" type="button" class="button" @click="$emit('again')">{{ strings.run.again }}</button>
       <button v-if="run.spec.lab" type="button" class="button" @click="debugRun">{{ debuggerStrings.open }}</button>
     </p>

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import type { RunLink } from '@peerlab/engine'
 import { computed, onMounted, reactive, ref, useTemplateRef } from 'vue'
+import { splitCode } from '../../course/labs/code-spans.ts'
 import { formatMs } from '../../recording/debugger/describe-call.ts'
 import DemoNetwork from '../views/network/DemoNetwork.vue'
 import RetryButton from '../demo/RetryButton.vue'
@@ -87,7 +88,14 @@ function onKey(event: KeyboardEvent): void {
         <button v-if="part.node !== undefined" type="button" class="link" @click="select(part.node)">
           {{ part.text }}
         </button>
-        <span v-else>{{ part.text }}</span>
+        <template v-else>
+          <component
+            :is="kind === 'prose' ? 'span' : 'code'"
+            v-for="({ kind, text }, j) of splitCode(part.text)"
+            :key="j"
+            >{{ text }}</component
+          >
+        </template>
       </template>
       <span v-if="link.playhead === undefined" class="soft note">{{ strings.noFailingEvent }}</span>
     </p>

@@ -1,5 +1,6 @@
 <!-- The page's main button, which checks the task and then leads to the next step. The slot is its idle status. -->
 <script setup lang="ts">
+import CodeText from '../CodeText.vue'
 import { sentenceOf } from '../failure/failure.ts'
 import PopupMenu from '../PopupMenu.vue'
 import StatusMark from '../steps/StatusMark.vue'
@@ -24,7 +25,9 @@ const shortcut = /Mac|iP/.test(navigator.platform) ? '⌘ Enter' : 'Ctrl+Enter'
             {{ strings.checks.measured(name, value, limit) }}
           </span>
         </span>
-        <span v-else-if="failure" class="unseen">{{ `${failure.heading}. ${sentenceOf(failure)}` }}</span>
+        <span v-else-if="failure" class="unseen"
+          ><CodeText :text="`${failure.heading}. ${sentenceOf(failure)}`"
+        /></span>
       </p>
       <p v-if="isCompiling || isRunning" class="soft">{{ strings.checks.working(current) }}</p>
       <slot v-else-if="!passes" />

@@ -8,6 +8,7 @@ import { explanationHtml } from '../../../course/failures/failure-html.ts'
 import { failureStyles } from '../../../course/failures/styles.ts'
 import { describeCommands } from '../../../ui/labs/code/commands.ts'
 import LabIcon from '../../../ui/labs/LabIcon.vue'
+import CodeText from '../CodeText.vue'
 import StatusMark from '../steps/StatusMark.vue'
 import type { Failure } from './failure.ts'
 import SequenceDebugger from './SequenceDebugger.vue'
@@ -41,7 +42,7 @@ watch(figure, () => figureKey.value++)
         <span class="soft">{{ isOutdated ? strings.outdated : failure.diagram?.setting }}</span>
       </p>
       <div v-if="explanation" v-html="explanation.text"></div>
-      <p v-else class="message">{{ failure.message }}</p>
+      <p v-else class="message"><CodeText :text="failure.message" /></p>
       <p v-if="code" class="marked soft">
         <code>{{ code.method ?? code.file }}</code>
         <span>{{ strings.marked(code.line) }}{{ describeCallers(code.callers) }}</span>

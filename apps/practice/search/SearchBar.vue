@@ -1,5 +1,6 @@
 <!-- Takes the check bar's place while the student fixes what the search found. The slot is the editor's status. -->
 <script setup lang="ts">
+import CodeText from '../CodeText.vue'
 import { sentenceOf } from '../failure/failure.ts'
 import SearchButton from './SearchButton.vue'
 import { strings } from './strings.ts'
@@ -12,7 +13,7 @@ const { failure, isOpen } = search
 
 <template>
   <div class="search-bar">
-    <p v-if="failure" class="unseen" role="alert">{{ `${failure.heading}. ${sentenceOf(failure)}` }}</p>
+    <p v-if="failure" class="unseen" role="alert"><CodeText :text="`${failure.heading}. ${sentenceOf(failure)}`" /></p>
     <div class="status"><slot /></div>
     <button type="button" class="quiet" @click="isOpen = false">{{ strings.back }}</button>
     <SearchButton class="is-main" aria-keyshortcuts="Control+Enter" :search />

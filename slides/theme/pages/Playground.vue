@@ -3,6 +3,7 @@ import { scenarios } from '@peerlab/engine'
 import { usePreferredReducedMotion } from '@vueuse/core'
 import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import { plainText } from '../../../course/labs/code-spans.ts'
 import { labEntry } from '../../../stage/protocol/messages.ts'
 import Demo from '../../../ui/demo/Demo.vue'
 import SiteMenu from '../../../ui/page/SiteMenu.vue'
@@ -140,7 +141,7 @@ watch(
       <RouterLink v-else :to="simulationsPath">{{ strings.allSimulations }} →</RouterLink>
     </header>
     <p v-if="problem" role="alert">{{ strings.unreadableLink(problem) }}</p>
-    <p v-if="remark" role="status">{{ remark }}</p>
+    <p v-if="remark" role="status">{{ plainText(remark, (code) => code) }}</p>
     <p v-if="!isReady" role="status">{{ strings.loading }}</p>
     <SimulationList v-else-if="showsList" :groups="groups" />
     <div v-else-if="showsDashboard && link" class="stage scrolls">

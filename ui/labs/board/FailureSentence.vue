@@ -8,7 +8,7 @@ const withoutBackticks = (text: string): string => text.replaceAll('`', '')
 </script>
 
 <template>
-  <span v-if="diagram.headline">{{ diagram.headline }}</span>
+  <span v-if="diagram.headline">{{ withoutBackticks(diagram.headline) }}</span>
   <span v-else>
     <span>{{ withoutBackticks(diagram.sentence.should) }}</span>, but
     <b>{{ withoutBackticks(diagram.sentence.but) }}</b>.

@@ -1,6 +1,7 @@
 <!-- The people who asked for help, in the order in which they asked. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { plainText } from '../../../course/labs/code-spans.ts'
 import type { QueuedRequest } from '../../../stage/protocol/lab-board.ts'
 import { strings } from './strings.ts'
 
@@ -39,7 +40,7 @@ const shown = computed(() => (isExpanded.value ? requests : requests.slice(0, co
           <span v-if="request.label">{{ request.label }}</span>
           <b v-if="request.passedTask" class="passed">{{ text.passed(request.passedTask) }}</b>
           <q v-if="request.question" dir="auto">{{ request.question }}</q>
-          <small v-if="request.error">{{ request.error }}</small>
+          <small v-if="request.error">{{ plainText(request.error, (code) => code) }}</small>
         </div>
         <span class="waiting">{{ text.waiting(request.minutes) }}</span>
         <button type="button" class="lab-board-button" @click="emit('helped', request.id)">{{ text.helped }}</button>
