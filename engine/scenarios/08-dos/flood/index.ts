@@ -23,7 +23,7 @@ export const flood = defineScenario({
     { id: 'down', label: 'is down', tone: 'dead' },
   ],
   measures: [
-    { name: 'served', unit: 'share', of: 'requests', label: 'honest requests served' },
+    { name: 'served', unit: 'share', of: 'requests', label: 'honest requests served, last 2 s' },
     { name: 'offered', unit: 'requests/s', label: 'requests per second' },
     { name: 'refused', unit: 'requests', label: 'rejected' },
     { name: 'overloaded', unit: 'requests', label: 'dropped (queue full)' },
