@@ -162,12 +162,12 @@ const comparisons: Comparison[] = [
   ['05-eclipse', 0, odds, 'falls', 'after nothing', 'after choose'],
   ['05-eclipse', 0, odds, 'falls', 'after dead', 'after choose'],
   ['05-eclipse', 0, 'tried addresses captured', 'falls', 'after choose', 'after choose, perGroup=72'],
-  ['05-eclipse', 1, 'tried addresses captured', 'falls', 'after choose', 'after test'],
-  ['05-eclipse', 1, odds, 'falls', 'after choose', 'after test'],
-  ['05-eclipse', 1, odds, 'falls', 'after test, honest=12', 'after test, honest=12, moreOutgoing=true'],
-  ['05-eclipse', 1, odds, 'falls', 'honest=12', 'honest=12, moreOutgoing=true'],
-  ['05-eclipse', 1, odds, 'rises', 'after test, honest=12', 'after test, honest=12, banUnsolicited=true'],
-  ['05-eclipse', 2, odds, 'falls', '', 'banUnsolicited=true'],
+  ['05-eclipse', 2, 'tried addresses captured', 'falls', 'after choose', 'after test'],
+  ['05-eclipse', 2, odds, 'falls', 'after choose', 'after test'],
+  ['05-eclipse', 4, odds, 'falls', 'after test', 'after test, moreOutgoing=true'],
+  ['05-eclipse', 4, odds, 'falls', '', 'moreOutgoing=true'],
+  ['05-eclipse', 4, odds, 'rises', 'after test', 'after test, banUnsolicited=true'],
+  ['05-eclipse', 7, odds, 'falls', '', 'banUnsolicited=true'],
   ['06a-multiaddr', 0, 'successful dials', 'rises', 'after dial', ''],
   ['06a-multiaddr', 0, 'successful dials', 'falls', '', 'without=tls'],
   ['06a-multiaddr', 0, 'successful dials', 'falls', '', 'impostor=true'],
@@ -233,15 +233,23 @@ describe('the results that the text promises', () => {
 
   test('05-eclipse: the figures for the starter and for the core tasks are those of their runs', async () => {
     const starter = await vary('05-eclipse', 0, 'after nothing')
-    const core = await vary('05-eclipse', 1, 'after choose')
+    const core = await vary('05-eclipse', 2, 'after choose')
     expectMention('05-eclipse', `With the starter, it's ${100 * starter[odds]!}%`)
     const percentOf = (metric: string) => `${Math.round(100 * core[metric]!)}%`
     expectMention('05-eclipse', `about ${percentOf('tried addresses captured')} and ${percentOf(odds)}`)
   })
 
-  test("05-eclipse: the figures for Bitcoin 0.9.3 are those of the built-in node's runs", async () => {
-    const percentWith = async (changes: string) => Math.round(1000 * (await vary('05-eclipse', 2, changes))[odds]!) / 10
-    expectMention('05-eclipse', `from ${await percentWith('')}% to ${await percentWith('banUnsolicited=true')}%`)
+  test.each([
+    [3, 'from 7.5% to #%.'],
+    [4, 'Without either, the attacker wins #%'],
+    [5, 'instead of 8, it wins #%'],
+    [6, 'which now wins #%'],
+    [7, 'With no countermeasures, the attacker wins #%'],
+    [8, 'from 81% to #%'],
+    [9, 'With anchors, the attacker wins #%'],
+  ])('05-eclipse: run %i, exactly as written, gives the figure in "%s"', async (index, phrase) => {
+    const percent = Math.round(1000 * (await vary('05-eclipse', index, 'after test'))[odds]!) / 10
+    expectMention('05-eclipse', phrase.replace('#', String(percent)))
   })
 
   test('07-nat: the second run takes eight latencies', async () => {
