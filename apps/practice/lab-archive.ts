@@ -3,6 +3,7 @@ import { strToU8, unzipSync, zipSync } from 'fflate'
 import { codeFile } from '../../compiler/labs/source-rules.ts'
 import { findProgram } from '../../course/labs/program.ts'
 import { decodeText } from '../../shared/decode-text.ts'
+import { isJunk } from '../../shared/junk-files.ts'
 import type { Files } from '../../ui/labs/code/labs.ts'
 
 export type FilesByLab = { readonly [lab: string]: Files }
@@ -56,7 +57,7 @@ export function unpack(
 function unzip(bytes: Uint8Array, onTooLarge?: (path: string) => void): Record<string, Uint8Array> {
   return unzipSync(bytes, {
     filter({ name, originalSize }) {
-      if (!codeFile.test(name) || /(?:^|\/)(?:node_modules|__MACOSX)\//.test(name)) return false
+      if (!codeFile.test(name) || isJunk(name) || name.includes('node_modules/')) return false
       if (originalSize > maxFileBytes) onTooLarge?.(name)
       return originalSize <= maxFileBytes
     },

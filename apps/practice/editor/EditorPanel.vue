@@ -6,6 +6,7 @@ import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
 import { allFiles } from '../../../ui/labs/code/work.ts'
 import FilePicker from '../FilePicker.vue'
 import { addLoaded, download } from '../files.ts'
+import type { FilesByLab } from '../lab-archive.ts'
 import LabTabs from '../LabTabs.vue'
 import PopupMenu from '../PopupMenu.vue'
 import { linkTo } from '../steps/steps.ts'
@@ -41,11 +42,16 @@ async function openTask(): Promise<void> {
 }
 watch(() => task, openTask, { immediate: true })
 
-function load(loaded: Files, archiveWarning = ''): void {
-  const { files, helpers, warning } = addLoaded(lab, work.value, loaded)
-  fileError.value = `${archiveWarning} ${warning}`.trim()
+function load(files: Files, helpers?: Files): void {
+  fileError.value = ''
   replace(files, helpers)
   void openTask()
+}
+
+function loadArchive(found: FilesByLab, archiveWarning: string): void {
+  const { files, helpers, warning } = addLoaded(lab, work.value, found[lab.id]!)
+  load(files, helpers)
+  fileError.value = `${archiveWarning} ${warning}`.trim()
 }
 
 async function downloadFiles(name: string, files: Files): Promise<void> {
@@ -104,7 +110,7 @@ defineExpose({
           :labs="[lab]"
           :label="strings.files.load"
           is-quiet
-          @load="(found, warning) => load(found[lab.id]!, warning)"
+          @load="loadArchive"
           @trouble="fileError = $event"
         />
         <button

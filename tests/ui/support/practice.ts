@@ -34,7 +34,7 @@ const labOf = (id: string) => ({
 
 export const labs = [labOf('alpha'), labOf('beta')]
 
-class InlineCompiler extends FakeWorker {
+export class InlineCompiler extends FakeWorker {
   override postMessage(files: Files): void {
     queueMicrotask(() => this.onmessage!({ data: compile(files) }))
   }

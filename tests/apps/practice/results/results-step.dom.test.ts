@@ -4,6 +4,7 @@ import { ref, shallowRef } from 'vue'
 import { strings } from '../../../../apps/practice/strings.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
 import { attributesOf, click, settle, stylesOf, textsOf } from '../../../ui/support/page.ts'
+import { InlineCompiler } from '../../../ui/support/practice.ts'
 import { stubComponents } from '../../../ui/support/stub.ts'
 
 const tasks = ['send', 'relay', 'tune'].map((id) => ({ id, title: id, tier: id === 'tune' ? 'stretch' : 'core' }))
@@ -24,7 +25,7 @@ const pictureOf = (number: number) => ({
 
 async function open(
   passed: string[],
-  { lab = labs[2], predictions = [], failure = ref(), outdated = undefined, isConfirmed = !outdated, code = '' } = {},
+  { lab = labs[2], predictions = [], failure = ref(), outdated = undefined, code = '' } = {},
 ) {
   const picture = pictureOf(8)
   const builtIn = pictureOf(2)
@@ -33,6 +34,7 @@ async function open(
     '/apps/practice/picture/scene-of.ts': { postmortemOf: vi.fn() },
     '/apps/practice/picture/use-picture.ts': { usePicture: (_lab, { value }) => (value.builtIn ? builtIn : picture) },
     '/apps/practice/run-place.ts': {},
+    '/ui/labs/code/compile-worker.ts?worker&inline': { default: InlineCompiler },
     '/apps/practice/checks/use-worker-answer.ts': { useWorkerAnswer: () => ({ answer: ref(), problem: ref() }) },
     '/ui/labs/code/lab-predictions.ts': { labPredictions: () => predictions },
   })
@@ -45,7 +47,6 @@ async function open(
     work: ref({ passed, files: { 'a.ts': code } }),
     compileProblem: ref(),
     outdated: ref(outdated),
-    isConfirmed: ref(isConfirmed),
   }
   const props = {
     lab,
@@ -128,7 +129,6 @@ test.each([
     { outdated: changed },
     ['Your code has changed since the last check 2 tasks that passed earlier need another check.', 'Check all tasks'],
   ],
-  ['from an earlier release', { isConfirmed: false }, ['3 of 3 tasks passed earlier', 'Check all tasks']],
 ])('claims only what is known about passes that are %s', async (_, options, texts) => {
   const { page } = await open(['send', 'relay', 'tune'], options)
   expect(textsOf(page, '.summary, .is-main')).toEqual(texts)
@@ -151,6 +151,7 @@ test('the download and Explore stay reachable while a core task fails', async ()
 test('names the seed behind the score, and an imported file that the download lacks', async () => {
   const code = "import './lost.ts'\nconst answers = { seed: 123456 }"
   const { page } = await open(['send', 'relay'], { lab: { ...labs[2], assignsSeed: true }, code })
+  await settle()
   expect(textsOf(page, '.headline .note, .trouble')).toEqual([
     'This score is for seed 123456. A class may require the seed that it assigned to you.',
     strings.files.missing('02-b', ['./lost.ts']),
