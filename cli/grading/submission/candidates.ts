@@ -227,8 +227,9 @@ function readLayout(
   }
   const files = [...included].map(([path, { content }]) => ({ path, text: content.text }))
   // A student who uploads only the files that they edited gets the starters of the others.
+  const usedPaths = new Set([...used.keys()].map(foldCase))
   for (const path of language === 'ts' ? manifest.files.slice(1) : [])
-    if (!included.has(path)) files.push({ path, text: starterText(manifest, path) })
+    if (!included.has(path) && !usedPaths.has(foldCase(path))) files.push({ path, text: starterText(manifest, path) })
   return {
     files: [...files, ...(entry === undefined ? [] : [entry])].sort((a, b) => (a.path < b.path ? -1 : 1)),
     writtenAt: Math.max(...[...included.values()].map(({ content }) => content.time)),

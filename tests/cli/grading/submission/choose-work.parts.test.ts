@@ -49,3 +49,9 @@ test('files that the student leaves out are the starters, not another lab’s fi
   expect(candidate.files).toContainEqual({ path: 'fetcher.ts', text: starterText(onCall, 'fetcher.ts') })
   expect(alternatives).toEqual([])
 })
+
+test("on a case-insensitive disk, a starter can't overwrite the file that an import spells differently", async () => {
+  const main = "import './Fetcher.ts'\nexport class EdgeNode {}"
+  const { candidate } = await choose('16g-on-call', { 'edge-node.ts': main, 'fetcher.ts': '// mine' })
+  expect(candidate.files.filter(({ path }) => /fetcher/i.test(path))).toEqual([{ path: 'Fetcher.ts', text: '// mine' }])
+})
