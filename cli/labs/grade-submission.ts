@@ -49,7 +49,7 @@ export async function gradeSubmission(
   const notes = [
     ...(statesSeed && report.score > 0 ? [describeScoreSeed(work.candidate.main.textOrEmpty)] : []),
     ...(work.remarks.length > 0 ? [`Note: ${fullLine(work.remarks.join('; '))}.`] : []),
-    ...describeCopy(graders, manifest, work, submission.folder),
+    ...describeCopy(graders, manifest, work),
   ]
   return notes.length === 0 ? report : { ...report, languageNote: notes.join(' ') }
 }
@@ -73,7 +73,7 @@ export async function withChallenge(
   const record = trackProgress(graders, challenge, folder)
   const { work, grade } = await findWork(graders, challenge, { folder })
   const grading = grade().then((each) => record(work, each))
-  const note = [report.languageNote ?? [], describeCopy(graders, challenge, work, folder)].flat().join(' ')
+  const note = [report.languageNote ?? [], describeCopy(graders, challenge, work)].flat().join(' ')
   return { ...report, ...(note && { languageNote: note }), challenge: await challengeResult(challenge.id, grading) }
 }
 
@@ -167,11 +167,7 @@ function trackProgress({ progress }: Graders, manifest: Manifest, folder: string
   if (progress === undefined || manifest.revision !== revisionsOf()[manifest.id]) return (_, report) => report
   const readDigest = trackDigest(folder, manifest)
   return (work, report) => {
-    progress.record(
-      manifest.id,
-      passedTasks(report),
-      isCheckedCode(work, manifest, folder) ? readDigest() : unknownDigest,
-    )
+    progress.record(manifest.id, passedTasks(report), isCheckedCode(work, manifest) ? readDigest() : unknownDigest)
     return report
   }
 }
@@ -179,18 +175,16 @@ function trackProgress({ progress }: Graders, manifest: Manifest, folder: string
 type RecordGrade = (work: ChosenWork | NoWork, report: LabReport) => LabReport
 
 /** Tells students what to submit if their grade isn't for the lab's own files. */
-function describeCopy({ progress }: Graders, manifest: Manifest, work: ChosenWork | NoWork, folder: string): string[] {
-  if (progress === undefined || work.missing !== undefined || isCheckedCode(work, manifest, folder)) return []
+function describeCopy({ progress }: Graders, manifest: Manifest, work: ChosenWork | NoWork): string[] {
+  if (progress === undefined || work.missing !== undefined || isCheckedCode(work, manifest)) return []
   const paths = new Set(work.candidate.used.map(({ path }) => path))
   return [`To get this result for ${manifest.id}, submit ${fullLine(new Intl.ListFormat('en').format(paths))}.`]
 }
 
 /** Whether this is the code that `lab check` would run. */
-function isCheckedCode(work: ChosenWork | NoWork, manifest: Manifest, folder: string): boolean {
+function isCheckedCode(work: ChosenWork | NoWork, manifest: Manifest): boolean {
   const candidate = work.missing === undefined ? work.candidate : work.starter
-  if (candidate?.language !== labLanguage(manifest) || !candidate.isInPlace) return false
-  // Only some disks find a helper whose name differs in case.
-  return [...candidate.moved.keys()].every((path) => existsSync(join(folder, candidate.main.folder, path)))
+  return candidate?.language === labLanguage(manifest) && candidate.isInPlace
 }
 
 async function workIn(

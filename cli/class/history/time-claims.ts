@@ -22,10 +22,15 @@ export function holdsTimeOf(holder: LabSubmission, upload: LabSubmission): boole
   return isReread ? holder.platformId !== upload.platformId : !mayBeSameUpload(holder, upload)
 }
 
-/** Whether an upload has only the holder's code, but under other paths, as when we've found a helper that had moved. */
+/** Whether an upload has only code that the holder had, as when we've now found a helper that had moved. */
 function isRearranged(holder: LabSubmission, upload: LabSubmission): boolean {
   if (upload.files.length === 0 || contentHash(holder) === contentHash(upload)) return false
-  return upload.files.every(({ text }) => holder.files.some((file) => file.text === text))
+  const hasCodeOf = (a: LabSubmission, b: LabSubmission): boolean =>
+    b.files.every(({ text }) => a.files.some((file) => file.text === text))
+  // We didn't store a helper from outside the main file's directory, but listed it as skipped.
+  const mayAddSkipped =
+    holder.skipped !== undefined && Date.parse(upload.writtenAt ?? '') <= (holder.receipt?.readAt ?? 0)
+  return hasCodeOf(holder, upload) || (mayAddSkipped && holder.files.length > 0 && hasCodeOf(upload, holder))
 }
 
 /** Returns a borrowed time. */

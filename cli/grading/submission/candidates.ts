@@ -41,6 +41,8 @@ export interface Candidate {
   readonly isStarter: boolean
   /** Whether it's what `lab check` would run in this directory, without a renamed copy of any file. */
   readonly isInPlace: boolean
+  /** Returns the program with the uploads that can stand in for its missing imports, or undefined if there are none. */
+  readonly withMovedHelpers: () => Candidate | undefined
 }
 
 export interface Search {
@@ -88,20 +90,9 @@ export function findCandidates(all: readonly CodeFile[], manifest: Manifest, ext
     if (mainFiles.length > maxMainFiles) problems.push(`only ${maxMainFiles} copies of ${expectedName} were read`)
     for (const main of mainFiles.slice(0, maxMainFiles)) {
       for (const layout of layoutsIn[language](main, files, manifest)) {
-        const used = [...layout.used.values()]
-        if (!used.some((file) => labFiles.includes(file))) continue
-        const moved = findMovedHelpers(main, layout)
+        if (![...layout.used.values()].some((file) => labFiles.includes(file))) continue
         try {
-          const isUnchanged = isStarterLayout(layout, manifest, language, files)
-          candidates.push({
-            language,
-            main,
-            used,
-            moved,
-            ...readLayout(layout, manifest, language),
-            isStarter: isUnchanged,
-            isInPlace: isMainInPlace(main, manifest, language) && differOnlyInCase(moved, main, files),
-          })
+          candidates.push(toCandidate(layout, { main, language, manifest, files }))
         } catch (error) {
           if (!(error instanceof LabProblem)) throw error
           problems.push(error.message)
@@ -110,6 +101,35 @@ export function findCandidates(all: readonly CodeFile[], manifest: Manifest, ext
     }
   }
   return { candidates, problems }
+}
+
+interface LayoutSource extends Pick<Candidate, 'main' | 'language'> {
+  readonly manifest: Manifest
+  readonly files: readonly CodeFile[]
+}
+
+/** Throws a {@link LabProblem} if a file is unreadable, or the program is over the limits. */
+function toCandidate(layout: Layout, source: LayoutSource): Candidate {
+  const { main, language, manifest, files } = source
+  const moved = findMovedHelpers(main, layout)
+  return {
+    language,
+    main,
+    used: [...layout.used.values()],
+    moved,
+    isStarter: isStarterLayout(layout, manifest, language, files),
+    ...readLayout(layout, manifest, language),
+    isInPlace: isMainInPlace(main, manifest, language) && moved.size === 0,
+    withMovedHelpers() {
+      const completed = layout.withMovedHelpers?.() ?? layout
+      try {
+        return completed.used.size > layout.used.size ? toCandidate(completed, source) : undefined
+      } catch (error) {
+        if (!(error instanceof LabProblem)) throw error
+        return undefined
+      }
+    },
+  }
 }
 
 /**
@@ -196,14 +216,6 @@ function findMovedHelpers(main: CodeFile, { used, entry }: Layout): FileMap {
 function isMainInPlace(main: CodeFile, manifest: Manifest, language: Language): boolean {
   const mainDir = posix.dirname(workFileOf(manifest, language))
   return rootFilesOf(manifest, language).some((name) => main.path === posix.join(mainDir, name))
-}
-
-/** Whether a case-insensitive disk has each of these files at the path that the program expects. */
-function differOnlyInCase(moved: FileMap, { folder }: CodeFile, files: readonly CodeFile[]): boolean {
-  return [...moved].every(
-    ([path, file]) =>
-      foldCase(file.path) === foldCase(folder + path) && !files.some((each) => each.path === folder + path),
-  )
 }
 
 function readLayout(

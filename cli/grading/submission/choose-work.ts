@@ -75,12 +75,13 @@ export async function chooseWork(
   const edited = found.filter((candidate) => !candidate.isStarter)
   if (edited.length === 0) return { ...explainNoWork(scan, manifest, found, unread), skipped: describeSkipped([]) }
 
-  const { candidates, remarks } = shortlist(edited, scan.files, manifest, options.prefersInPlace)
-  const names = formatNames(candidates.map((each) => nameOf(each, candidates)))
-  if (candidates.length > maxCandidates)
+  const { candidates: versions, remarks } = shortlist(edited, scan.files, manifest, options.prefersInPlace)
+  const names = formatNames(versions.map((each) => nameOf(each, versions)))
+  if (versions.length > maxCandidates)
     return unclear(
-      `found ${candidates.length} versions of the lab, but Peerlab compares at most ${maxCandidates}: ${names}`,
+      `found ${versions.length} versions of the lab, but Peerlab compares at most ${maxCandidates}: ${names}`,
     )
+  const { candidates, error } = await addMovedHelpers(versions, manifest, runPublicTests)
   if (hasConflictingAnswers(candidates, manifest))
     return unclear(`several versions of the lab may give different answers in diagnosis(): ${names}`)
 
@@ -94,6 +95,7 @@ export async function chooseWork(
     alternatives: found.filter((other) => other !== candidate),
     remarks: [...reasons, ...describeFile(candidate, manifest), ...remarks, ...unread],
     skipped: [...unread, ...describeSkipped([candidate, ...working])],
+    ...(error && { error }),
   })
   if (!needsTests) return choose(candidates[0]!)
 
@@ -134,7 +136,9 @@ function search(
 ): { readonly found: readonly Candidate[]; readonly unread: readonly string[] } {
   const { candidates, problems } = findCandidates(scan.files, manifest)
   const inCourse = findCandidates(scan.courseFiles, manifest).candidates.filter((candidate) => !candidate.isStarter)
-  const unused = scan.files.filter((file) => !candidates.some(({ used }) => used.includes(file)))
+  const completed = candidates.slice(0, maxCandidates).flatMap((candidate) => candidate.withMovedHelpers() ?? [])
+  const used = new Set([...candidates, ...completed].flatMap((candidate) => candidate.used))
+  const unused = scan.files.filter((file) => !used.has(file))
   const isEditedPart = (file: CodeFile): boolean =>
     manifest.files
       .slice(1)
@@ -209,6 +213,26 @@ async function testCandidates(
   return results
 }
 
+/**
+ * Completes the programs that lack a helper. One that passes a task as it is stays as it is, because its missing import
+ * must be one that compiling removes, and another file could only make it late or too large.
+ */
+async function addMovedHelpers(
+  versions: readonly Candidate[],
+  manifest: Manifest,
+  runPublicTests: PublicTests,
+): Promise<{ readonly candidates: readonly Candidate[]; readonly error: Error | undefined }> {
+  const candidates: Candidate[] = []
+  let error: Error | undefined
+  for (const version of versions) {
+    const completed = version.withMovedHelpers()
+    const [result] = completed === undefined ? [] : await testCandidates([version], manifest, runPublicTests)
+    candidates.push(result?.passed === 0 ? completed! : version)
+    error ??= result?.error
+  }
+  return { candidates, error }
+}
+
 function describeComparison(
   best: TestResult,
   results: readonly TestResult[],
@@ -237,7 +261,7 @@ function describeFile({ main, moved, language, files }: Candidate, manifest: Man
   const isRenamed = main.name !== expectedName && files.some((file) => file.path === expectedName && file.text === text)
   return [
     ...(isRenamed ? [`${main.path} was graded as ${expectedName}`] : []),
-    ...[...moved].map(([path, file]) => `${file.path} was graded as ${path}`),
+    ...[...moved].map(([path, file]) => `${file.path} was graded as ${main.folder}${path}`),
     ...(encoding === undefined ? [] : [`${main.path} was read as ${encoding} (save it as UTF-8)`]),
   ]
 }

@@ -13,7 +13,7 @@ export type FileMap = ReadonlyMap<string, CodeFile>
 export interface HelperSources {
   /** The files that an import can match exactly. */
   readonly neighbors: FileMap
-  /** Every file in the submission. */
+  /** The files that may take the place of a missing one. */
   readonly uploads: readonly CodeFile[]
   /** The lab's own files are never missing, because their starters stand in for them. */
   readonly labFiles: readonly string[]
@@ -40,7 +40,7 @@ export function findUsedFiles(main: CodeFile, { neighbors, uploads, labFiles }: 
   }
 
   let { unresolved } = findProgram(main.name, read)
-  if (unresolved.length === 0) return used
+  if (unresolved.length === 0 || uploads.length === 0) return used
   const names = uploads.flatMap((file) => formerNames(file.name).map((name) => ({ name, file })))
   const byName = Map.groupBy(names, ({ name }) => name)
   const byPath = Map.groupBy(new Map(neighbors).set(labFiles[0]!, main), ([path]) => foldCase(path))
@@ -62,7 +62,7 @@ export function findUsedFiles(main: CodeFile, { neighbors, uploads, labFiles }: 
     const path = resolveImport(labImport, (each) => isSafePath(each) && findMatches(each).length > 0)
     if (path === undefined) return []
     const [match, ...others] = findMatches(path)
-    if (others.length > 0 || match!.textOrEmpty === '') return [labImport]
+    if (others.length > 0) return [labImport]
     available.set(path, match!)
     return findProgram(path, read).unresolved
   }

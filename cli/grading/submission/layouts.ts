@@ -17,6 +17,8 @@ export interface Layout {
   readonly neighbors?: FileMap
   /** A main file that we add, if renaming the student's would break its imports. */
   readonly entry?: SourceFile
+  /** Returns this layout with the helpers that an upload has moved or renamed. */
+  readonly withMovedHelpers?: () => Layout
 }
 
 /** Bounds the combinations in a lab with many files. It's more than we would run. */
@@ -28,8 +30,8 @@ export function scriptLayouts(main: CodeFile, files: readonly CodeFile[], manife
   const ownFiles = manifest.files.filter((file) => manifest.parts?.[file] === undefined)
   const [expectedName, ...labFiles] = ownFiles as [string, ...string[]]
   const neighbors = withOriginalNames(neighborsOf(main, files, (path) => codeFile.test(path.toLowerCase())))
-  const layoutWith = (each: FileMap): Layout =>
-    scriptLayout(main, { neighbors: each, uploads: files, labFiles: manifest.files })
+  const layoutWith = (each: FileMap, uploads: readonly CodeFile[] = []): Layout =>
+    scriptLayout(main, { neighbors: each, uploads, labFiles: manifest.files })
   const { used } = layoutWith(neighbors)
   const usedFiles = new Set(used.values())
   // Another complete copy of the lab is a candidate of its own, so we don't borrow its files.
@@ -47,7 +49,7 @@ export function scriptLayouts(main: CodeFile, files: readonly CodeFile[], manife
       .flatMap((each) => [each, ...versions.map((version) => new Map(each).set(path, version))])
       .slice(0, maxLayouts)
   }
-  return combinations.map(layoutWith)
+  return combinations.map((each) => ({ ...layoutWith(each), withMovedHelpers: () => layoutWith(each, files) }))
 }
 
 function hasExportOf(file: CodeFile, original: CodeFile | undefined): boolean {

@@ -4,11 +4,9 @@ import type { Manifest } from '../lab/manifest.ts'
 const extensions = /(?:\.[cm]?[jt]sx?|\.rs|\.go)?(?:\.[a-z]{1,10})?$/i
 /** Browsers, platforms, and file managers add these markers when a file name is already taken. */
 const copyWords = '(?:copy|kopie|kopia|copie|copia|cópia)'
-const copyMarker = `(?:\\s*\\((\\d+)\\)|[-_ ](\\d{1,2})|\\s*-?\\s*${copyWords}(?:\\s*\\(?\\d+\\)?)?)`
-const copySuffix = new RegExp(`${copyMarker}+$`, 'iu')
-/** Canvas numbers a file before its first dot, and browsers before its last. */
-const markerPlaces = [`(?<=^[^.]+)${copyMarker}(?=\\.)`, `${copyMarker}(?=\\.\\w+$)`].map(
-  (each) => new RegExp(each, 'u'),
+const copySuffix = new RegExp(
+  `(?:\\s*\\((\\d+)\\)|[-_ ](\\d{1,2})|\\s*-?\\s*${copyWords}(?:\\s*\\(?\\d+\\)?)?)+$`,
+  'iu',
 )
 const copyPrefix = new RegExp(`^${copyWords}(?: \\(?\\d+\\)?)? (?:of|von|van|de|di|av) `, 'iu')
 
@@ -75,10 +73,16 @@ export function originalName(path: string): string {
   return path.slice(0, path.length - extension.length).replace(copySuffix, '') + extension
 }
 
+/** Canvas numbers a file before its first dot, and browsers before its last. */
+const uploadNumbers = [/(?<=^[^.]+)(?: ?\(\d+\)|[-_ ]\d{1,2})(?=\.)/, /(?: ?\(\d+\)|[-_ ]\d{1,2})(?=\.\w+$)/]
+const maxFormerNames = 8
+
 /** Returns each name that an upload may have had, in folded case. `base-58-1.ts` could be `base-58.ts` or `base.ts`. */
 export function formerNames(name: string): string[] {
   const names = new Set([foldCase(name).replace(/\.txt$/, '')])
-  for (const each of names) for (const marker of markerPlaces) names.add(each.replace(marker, ''))
+  for (const each of names) {
+    if (names.size < maxFormerNames) for (const number of uploadNumbers) names.add(each.replace(number, ''))
+  }
   return [...names]
 }
 

@@ -6,11 +6,11 @@ import { folderOf } from '../../support/class-data.ts'
 import { gossip } from '../../support/class.ts'
 
 /** Each helper is empty but for its own path, unless `texts` has its code. */
-async function choose(imports: string, helpers: string, texts = {}) {
+async function choose(imports: string, helpers: string, texts = {}, passed = []) {
   const main = `${imports.replaceAll(/\S+/g, "import '$&';")}\nexport class Gossip {}`
   const uploads = Object.fromEntries(helpers.split(', ').map((path) => [path, `// ${path}`]))
   const scan = await scanSubmission(folderOf({ 'lab/gossip.ts': main, ...uploads, ...texts }))
-  return await chooseWork(scan, gossip, async () => [])
+  return await chooseWork(scan, gossip, async () => passed)
 }
 
 test.each([
@@ -30,12 +30,12 @@ test.each([
   const { candidate, remarks } = await choose(imports, helpers)
   const found = candidate.files.filter(({ path }) => path in expected)
   expect(Object.fromEntries(found.map(({ path, text }) => [path, text.slice(3)]))).toEqual(expected)
-  expect(remarks).toEqual(Object.entries(expected).map(([path, upload]) => `${upload} was graded as ${path}`))
+  expect(remarks).toEqual(Object.entries(expected).map(([path, upload]) => `${upload} was graded as lab/${path}`))
 })
 
 test("follows a moved helper's own imports from where it used to be", async () => {
   const { remarks } = await choose('./lib/a', 'lab/b.ts, lab/c.ts', { 'lab/a.ts': "import './b'; import '../c'" })
-  expect(remarks).toEqual(['lab/a.ts was graded as lib/a.ts', 'lab/b.ts was graded as lib/b.ts'])
+  expect(remarks).toEqual(['lab/a.ts was graded as lab/lib/a.ts', 'lab/b.ts was graded as lab/lib/b.ts'])
 })
 
 test.each([
@@ -55,4 +55,9 @@ test.each([
 ])('a case-insensitive disk has nothing else to find for %s', async (imports, paths) => {
   const { candidate } = await choose(imports, 'lab/Util.ts, lab/util.ts')
   expect(candidate.files.map(({ path }) => path)).toEqual(paths)
+})
+
+test('adds nothing to code that passes a task without its import', async () => {
+  const { candidate, remarks } = await choose('./util', 'other-lab/util.ts', {}, ['deliver'])
+  expect([candidate.files.map(({ path }) => path), remarks]).toEqual([['gossip.ts'], []])
 })
