@@ -29,7 +29,7 @@ export function pack(labs: FilesByLab): Uint8Array<ArrayBuffer> {
  * Extracts lab files, and the helpers that they import, from a ZIP archive or a single file. Like the grader, it accepts
  * the paths `<file>`, `<lab>/<file>`, and `labs/<lab>/<file>`. The last two forms may also be inside one wrapper directory.
  *
- * @param onTooLarge receives the path of each code file that's left out because of its size
+ * @param onTooLarge receives the path of each of those files that's left out because of its size
  */
 export function unpack(
   name: string,
@@ -38,7 +38,7 @@ export function unpack(
   onTooLarge?: (path: string) => void,
 ): FilesByLab {
   const found: Record<string, Files> = {}
-  const entries = name.toLowerCase().endsWith('.zip') ? unzip(bytes, onTooLarge) : { [name]: bytes }
+  const entries = name.toLowerCase().endsWith('.zip') ? unzip(bytes) : { [name]: bytes }
   const sources = Object.keys(entries).filter((path) => path.endsWith('.ts'))
   const wrapper = findWrapperDir(sources)
   for (const path of sources) {
@@ -46,22 +46,26 @@ export function unpack(
     const lab = labs.find(({ id, files }) => files.includes(fileName) && (folder === undefined || folder === id))
     if (lab === undefined) continue
     const { files } = findProgram(fileName, (each) => {
-      const content = entries[path.slice(0, -fileName.length) + each]
-      return content && decodeText(content).text
+      const entry = path.slice(0, -fileName.length) + each
+      if (entries[entry] === null) onTooLarge?.(entry)
+      return entries[entry] ? decodeText(entries[entry]).text : undefined
     })
-    found[lab.id] = { ...found[lab.id], ...files }
+    if (fileName in files) found[lab.id] = { ...found[lab.id], ...files }
   }
   return found
 }
 
-function unzip(bytes: Uint8Array, onTooLarge?: (path: string) => void): Record<string, Uint8Array> {
-  return unzipSync(bytes, {
+/** A file that's too large has null for its content. */
+function unzip(bytes: Uint8Array): Record<string, Uint8Array | null> {
+  const tooLarge: Record<string, null> = {}
+  const entries = unzipSync(bytes, {
     filter({ name, originalSize }) {
       if (!codeFile.test(name) || isJunk(name) || name.includes('node_modules/')) return false
-      if (originalSize > maxFileBytes) onTooLarge?.(name)
+      if (originalSize > maxFileBytes) tooLarge[name] = null
       return originalSize <= maxFileBytes
     },
   })
+  return { ...entries, ...tooLarge }
 }
 
 /** Returns the wrapper directory that many archives have, or ''. A lab's own directory doesn't count as a wrapper. */

@@ -25,6 +25,9 @@ export function findImports(text: string): FoundImport[] {
     isLiteral(tokens[argument]) &&
     [')', ','].includes(valueAt(argument + 1)!) &&
     !['.', '?.'].includes(valueAt(argument - 3)!)
+  const endsClause = (i: number): boolean =>
+    valueAt(i) === 'from' &&
+    (['}', '*'].includes(valueAt(i - 1)!) || ['import', 'type', 'as'].includes(valueAt(i - 2)!))
   // The bundler evaluates constant expressions, as in `require(isFast ? './a' : './b')`, so any string could be a path.
   const hasComputedRequire = tokens.some(({ value }, i) => value === 'require' && !isCallOf('require', i + 2))
 
@@ -37,7 +40,7 @@ export function findImports(text: string): FoundImport[] {
     if (!isLiteral(token)) continue
     const specifier = unquote(text.slice(at, at + value.length))
     const isDynamic = isCallOf('import', i)
-    const isStatement = type === 'StringLiteral' && ['from', 'import'].includes(valueAt(i - 1)!)
+    const isStatement = type === 'StringLiteral' && (valueAt(i - 1) === 'import' || endsClause(i - 1))
     if (isStatement || isDynamic || isCallOf('require', i)) {
       found.push({ specifier, isDynamic, isOptional: isStatement && isTypeOnly, at })
     } else if (hasComputedRequire) {

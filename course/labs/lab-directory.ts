@@ -46,21 +46,19 @@ export function listImportedPaths(dir: string): string[] {
 }
 
 function readProgram(dir: string, main: string, onRead?: (path: string) => void): Program['files'] {
-  const files: Record<string, string> = {}
-  const roots = new Set([main])
-  for (const root of roots) {
-    const found = findProgram(root, (path) => {
-      onRead?.(path)
-      return readInside(dir, path)
-    }).files
-    Object.assign(files, found)
-    // The bundler resolves a linked file's imports from where the link points.
-    for (const path of Object.keys(found)) {
-      const target = relative(realpathSync(dir), realpathSync(join(dir, path))).replaceAll(sep, '/')
-      if (dirname(target) !== dirname(path)) roots.add(target)
-    }
+  const read = (path: string): string | undefined => {
+    onRead?.(path)
+    return readInside(dir, path)
   }
-  return files
+  const files = new Map(Object.entries(findProgram(main, read).files))
+  // The bundler resolves a linked helper's imports from where the link points.
+  for (const path of files.keys()) {
+    const target = relative(realpathSync(dir), realpathSync(join(dir, path))).replaceAll(sep, '/')
+    if (path === main || dirname(target) === dirname(path)) continue
+    for (const [each, text] of Object.entries(findProgram(target, read).files))
+      if (each !== target) files.set(each, text)
+  }
+  return Object.fromEntries(files)
 }
 
 /** Like the bundler, this doesn't follow an import or a link out of the lab's directory. */

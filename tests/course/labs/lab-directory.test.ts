@@ -60,5 +60,5 @@ test("helpers never include a file outside the lab's directory", () => {
 test("a linked helper's imports resolve from where the link points, as in the bundler", () => {
   const dir = directoryWith({ 'a.ts': "import './b.ts'", 'lib/b.ts': "import './c.ts'", 'lib/c.ts': 'needed' })
   symlinkSync(join(dir, 'lib', 'b.ts'), join(dir, 'b.ts'))
-  expect(Object.keys(readHelpers(dir, lab))).toEqual(['b.ts', 'lib/b.ts', 'lib/c.ts'])
+  expect(Object.keys(readHelpers(dir, lab))).toEqual(['b.ts', 'lib/c.ts'])
 })

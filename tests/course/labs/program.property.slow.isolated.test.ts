@@ -35,6 +35,7 @@ const forms = [
   "export type { Shape as NAME } from 'PATH'",
   "export { type Shape as NAME } from 'PATH'",
   "export type * from 'PATH'",
+  "export type { Shape as NAME } /* here */ from 'PATH'",
   "import { Shape as NAME } from 'PATH'\nexport type { NAME }",
   "type NAME = import('PATH').Shape",
   // These only look like imports.
@@ -42,6 +43,7 @@ const forms = [
   "/* require('PATH') */",
   `const NAME = "import 'PATH'"`,
   "Array.from('PATH')",
+  "const NAME = Array.from\n'PATH'",
 ]
 
 /** In a file with one of these, we take every path for an import, and so may compile a file that nothing needs. */

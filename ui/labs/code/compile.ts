@@ -48,7 +48,9 @@ export function compile(files: Files): Compiled {
 function stripTypes(file: string, text: string | undefined): string | undefined {
   const keepUnusedImports = file.endsWith('js')
   // Sucrase takes `export type { Peer }` for a use of the value, and would keep its import.
-  const code = text?.replaceAll(/^export type \{[^}]*\}(?!\s*from\b)/gm, (statement) => statement.replaceAll(/./g, ''))
+  const code = text?.replaceAll(/^export type \{[\w$\s,]*\}(?!\s*(?:from\b|\/\*))/gm, (statement) =>
+    statement.replaceAll(/./g, ''),
+  )
   try {
     return code && transform(code, { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports }).code
   } catch {
