@@ -49,8 +49,8 @@ describe('readLabProgress()', () => {
     file.update('03-gossip', (before) => ({ ...before, passed: ['deliver'] }))
     file.update('00-hello', (before) => ({ ...before, passed: ['deliver', 'repair', 'a task of an older version'] }))
     expect(readLabProgress(path).labs).toEqual({
-      '00-hello': { passed: 2, tasks: 2 },
-      '03-gossip': { passed: 1, tasks: 2, points: 60, maxPoints: 100 },
+      '00-hello': { passed: 2, tasks: 2, outdated: 'unchecked' },
+      '03-gossip': { passed: 1, tasks: 2, points: 60, maxPoints: 100, outdated: 'unchecked' },
     })
   })
 
