@@ -18,11 +18,14 @@ const body = useTemplateRef('body')
 const hasFocus = (): boolean => root.value?.contains(document.activeElement) ?? false
 
 let opener: Element | null = null
+let scrollBeforeRun = { name: name.value, top: 0 }
 watch(name, async (next, previous) => {
   if (previous === undefined) opener = document.activeElement
   const hadFocus = hasFocus()
+  if (next === 'run') scrollBeforeRun = { name: previous, top: body.value?.scrollTop ?? 0 }
   body.value?.scrollTo(0, 0)
   await nextTick()
+  if (previous === 'run' && next === scrollBeforeRun.name) body.value?.scrollTo(0, scrollBeforeRun.top)
   // The debugger's keys only work while it has the focus.
   const content = body.value?.querySelector<HTMLElement>('.lab-debugger') ?? body.value
   if (next !== undefined) content?.focus({ preventScroll: true })
