@@ -115,7 +115,8 @@ export const strings = {
     downloadTitle: 'Download your files as a ZIP archive that you can submit',
     load: 'Load',
     loadTitle: 'Load a .ts file or a ZIP archive that you downloaded earlier',
-    notFound: (name: string, file: string) => `No lab file found in ${name}. Expected ${file}.`,
+    notFound: (name: string, file: string) =>
+      `No lab file found in ${name}. Expected ${file}, or a ZIP archive with it and its helpers.`,
     unreadable: (name: string) => `Couldn’t read ${name} as a ZIP archive.`,
     missing: (lab: string, imports: readonly string[]) =>
       `Your ${lab} code imports ${imports.join(', ')}, which the download doesn’t include. Submit every file that it imports.`,

@@ -19,6 +19,7 @@ import {
   haveSameText,
   mergeCounts,
   replaceFiles,
+  replaceHelpers,
   withStarter,
   type Version,
   type Work,
@@ -146,12 +147,10 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   }
 
   /** Replaces the files that have these names, and keeps the current files in the version history. */
-  function replace(files: Files, helpers = work.value.helpers): void {
-    // A sync's notice says what's in the editor, which is about to change.
+  function replace(files: Files, helpers?: Files): void {
     save((latest) => ({
-      ...replaceFiles(latest, { ...latest.files, ...files }, lab.starter),
-      helpers,
-      syncNotice: undefined,
+      ...replaceFiles(replaceHelpers(latest, helpers ?? latest.helpers), { ...latest.files, ...files }, lab.starter),
+      syncNotice: undefined, // It says what's in the editor, which is about to change.
     }))
   }
 

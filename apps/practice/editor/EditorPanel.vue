@@ -6,7 +6,6 @@ import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
 import { allFiles } from '../../../ui/labs/code/work.ts'
 import FilePicker from '../FilePicker.vue'
 import { addLoaded, download } from '../files.ts'
-import type { FilesByLab } from '../lab-archive.ts'
 import LabTabs from '../LabTabs.vue'
 import PopupMenu from '../PopupMenu.vue'
 import { linkTo } from '../steps/steps.ts'
@@ -42,16 +41,18 @@ async function openTask(): Promise<void> {
 }
 watch(() => task, openTask, { immediate: true })
 
-function load(files: Files, helpers?: Files): void {
-  fileError.value = ''
-  replace(files, helpers)
-  void openTask()
-}
+// A warning about helpers may no longer hold once they've arrived.
+watch(
+  () => Object.keys(work.value.helpers ?? {}).join(),
+  () => (fileError.value = ''),
+  { flush: 'sync' },
+)
 
-function loadArchive(found: FilesByLab, archiveWarning: string): void {
-  const { files, helpers, warning } = addLoaded(lab, work.value, found[lab.id]!)
-  load(files, helpers)
+function load(loaded: Files, archiveWarning = ''): void {
+  const { files, helpers, warning } = addLoaded(lab, work.value, loaded)
+  replace(files, helpers)
   fileError.value = `${archiveWarning} ${warning}`.trim()
+  void openTask()
 }
 
 async function downloadFiles(name: string, files: Files): Promise<void> {
@@ -110,7 +111,7 @@ defineExpose({
           :labs="[lab]"
           :label="strings.files.load"
           is-quiet
-          @load="loadArchive"
+          @load="(found, warning) => load(found[lab.id]!, warning)"
           @trouble="fileError = $event"
         />
         <button
@@ -125,9 +126,9 @@ defineExpose({
     </div>
     <p v-if="notice" class="trouble" role="alert">
       <span>{{ `${notice} ` }}</span>
-      <template v-for="each of uncheckedLabs" :key="each.id">
-        <a class="text-link" :href="linkTo(each, each.tasks.length)">{{ strings.files.checkLab(each.id) }}</a>{{ ' ' }}
-      </template>
+      <a v-for="each of uncheckedLabs" :key="each.id" class="text-link" :href="linkTo(each, each.tasks.length)">
+        {{ strings.files.checkLab(each.id) }}
+      </a>
       <button type="button" class="text-link" @click="notice = ''">{{ strings.files.dismiss }}</button>
     </p>
     <p v-if="!savedText" class="trouble" role="alert">{{ strings.files.notSaved }}</p>
@@ -191,5 +192,8 @@ defineExpose({
 .trouble {
   padding: 6px 12px;
   margin: 6px;
+}
+.trouble a {
+  margin-right: 16px;
 }
 </style>

@@ -107,3 +107,12 @@ test.each([
   await chooseFile(page, 'labs.zip', pack({ alpha: { ...withHelpers, 'types.ts': types } }))
   expect(page.get('[role=status]').text()).toBe(`${strings.list.loaded(['alpha'])} ${warning}`)
 })
+
+test('History keeps a helper that Load replaces', async () => {
+  const page = await open()
+  for (const types of ['// types', '// older types'])
+    await chooseFile(page, 'labs.zip', pack({ alpha: { ...withHelpers, 'types.ts': types } }))
+  const { versions } = JSON.parse(localStorage.getItem(workStorageKey('alpha')))
+  expect(versions.map(({ files }) => files)).toEqual([withHelpers])
+  expect(page.get('[role=status]').text()).toBe(`${strings.list.loaded(['alpha'])} ${strings.list.replaced(['alpha'])}`)
+})

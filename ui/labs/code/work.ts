@@ -91,6 +91,13 @@ export function replaceFiles(work: Work, files: Files, starter: Files): Work {
   return { ...addVersions(edited, [work]), before: work.files }
 }
 
+/** Keeps the current code in the version history if one of its helpers is about to change. */
+export function replaceHelpers(work: Work, helpers: Files | undefined): Work {
+  const current = allFiles(work)
+  const isOverwritten = Object.keys(changedFiles(current, helpers ?? {})).some((path) => path in current)
+  return { ...addVersions(work, isOverwritten ? [{ files: current, editedAt: work.editedAt }] : []), helpers }
+}
+
 /**
  * Merges two copies of a lab's work without losing a version from either copy. The most recently edited files become
  * the current files. If the timestamps don't show which files are newer, `local` wins.
