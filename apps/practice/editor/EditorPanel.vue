@@ -43,8 +43,10 @@ watch(() => task, openTask, { immediate: true })
 
 // A warning about helpers may no longer hold once they've arrived.
 watch(
-  () => Object.keys(work.value.helpers ?? {}).join(),
-  () => (fileError.value = ''),
+  () => Object.keys(work.value.helpers ?? {}),
+  (paths, before) => {
+    if (paths.some((path) => !before.includes(path))) fileError.value = ''
+  },
   { flush: 'sync' },
 )
 
@@ -194,6 +196,7 @@ defineExpose({
   margin: 6px;
 }
 .trouble a {
+  display: inline-block;
   margin-right: 16px;
 }
 </style>
