@@ -222,15 +222,18 @@ async function addMovedHelpers(
   manifest: Manifest,
   runPublicTests: PublicTests,
 ): Promise<{ readonly candidates: readonly Candidate[]; readonly error: Error | undefined }> {
-  const candidates: Candidate[] = []
+  const unchanged: Candidate[] = []
+  const completed: Candidate[] = []
   let error: Error | undefined
   for (const version of versions) {
-    const completed = version.withMovedHelpers()
-    const [result] = completed === undefined ? [] : await testCandidates([version], manifest, runPublicTests)
-    candidates.push(result?.passed === 0 ? completed! : version)
+    const candidate = version.withMovedHelpers()
+    const [result] = candidate === undefined ? [] : await testCandidates([version], manifest, runPublicTests)
+    if (result?.passed === 0 && result.error === undefined) completed.push(candidate!)
+    else unchanged.push(version)
     error ??= result?.error
   }
-  return { candidates, error }
+  // A tie goes to a version that needs no repair.
+  return { candidates: [...unchanged, ...completed], error }
 }
 
 function describeComparison(

@@ -85,7 +85,7 @@ async function fromSubmission(
   const main = (await readLabSubmissions(submission, [manifest], options).finally(() => grader.close()))[0]!
   const attackerLab = { ...manifest, files: [attackerFile], exports: ['Attacker'] }
   // An attacker has no tests, so the first of several candidates plays.
-  const { undecided: hasSeveral, ...attacker } = (
+  const { undecided: isUndecided, ...attacker } = (
     await readLabSubmissions(submission, [attackerLab], { anyway: true })
   )[0]!
   const files: EnteredFile[] = []
@@ -103,7 +103,8 @@ async function fromSubmission(
   // An attacker is optional, so we only report a problem with it if the rest of the submission is fine.
   const hasAttacker = attacker.trouble === undefined || (main.trouble === undefined && attacker.missing !== 'absent')
   if (hasAttacker) enter(`${name} (attacker)`, attackerFile, attacker)
-  if (hasSeveral !== undefined) notes.push(`${name} has several versions of ${attackerFile}, and only one plays.`)
+  const hasSeveral = isUndecided !== undefined && attacker.alternatives !== undefined
+  if (hasSeveral) notes.push(`${name} has several versions of ${attackerFile}, and only one plays.`)
   return { files, notes, isMissing: main.missing === 'absent' || main.missing === 'untouched' }
 }
 

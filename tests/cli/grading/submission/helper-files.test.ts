@@ -61,3 +61,8 @@ test('adds nothing to code that passes a task without its import', async () => {
   const { candidate, remarks } = await choose('./util', 'other-lab/util.ts', {}, ['deliver'])
   expect([candidate.files.map(({ path }) => path), remarks]).toEqual([['gossip.ts'], []])
 })
+
+test('a version that needs no helper wins a tie', async () => {
+  const { candidate } = await choose('./lib/util', 'lab/util.ts', { 'old/gossip.ts': 'export class Gossip {}' })
+  expect(candidate.main.path).toBe('old/gossip.ts')
+})
