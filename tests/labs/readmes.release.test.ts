@@ -247,6 +247,7 @@ describe('the results that the text promises', () => {
     [7, 'With no countermeasures, the attacker wins #%'],
     [8, 'from 81% to #%'],
     [9, 'With anchors, the attacker wins #%'],
+    [10, 'The attacker still wins #%'],
   ])('05-eclipse: run %i, exactly as written, gives the figure in "%s"', async (index, phrase) => {
     const percent = Math.round(1000 * (await vary('05-eclipse', index, 'after test'))[odds]!) / 10
     expectMention('05-eclipse', phrase.replace('#', String(percent)))
