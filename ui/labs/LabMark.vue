@@ -11,6 +11,8 @@ const props = defineProps<{
   progress?: LabProgress | undefined
   /** Shows a medal instead of the number of tasks. */
   isChallenge?: boolean
+  /** Set if there's room for the score beside the remark that it hasn't been checked. */
+  isRoomy?: boolean
 }>()
 
 const share = computed(() => {
@@ -19,14 +21,19 @@ const share = computed(() => {
 })
 const statusText = computed(() => {
   if (props.progress === undefined) return strings.overview.ready
-  if (props.progress.outdated) return describeOutdated(props.progress.outdated)
-  if (props.isChallenge) return describeMedal(medalOf(medals.slice(0, props.progress.passed)))
-  return strings.overview.progress(props.progress)
+  const { passed, outdated } = props.progress
+  const score = props.isChallenge
+    ? describeMedal(medalOf(medals.slice(0, passed)))
+    : strings.overview.progress(props.progress)
+  if (outdated === undefined) return score
+  return outdated === 'unchecked' && props.isRoomy
+    ? `${score} (${describeOutdated(outdated)})`
+    : describeOutdated(outdated)
 })
 </script>
 
 <template>
-  <span class="lab-mark" :class="{ 'is-outdated': progress?.outdated }">
+  <span class="lab-mark" :class="{ 'is-outdated': progress?.outdated, 'is-roomy': isRoomy }">
     <svg v-if="progress" class="lab-bar" viewBox="0 0 100 16" aria-hidden="true">
       <rect class="lab-track" x="1" y="1" width="98" height="14" rx="7" />
       <rect v-if="share > 0" class="lab-share" x="0" y="0" :width="Math.max(16, 100 * share)" height="16" rx="8" />
@@ -65,6 +72,10 @@ const statusText = computed(() => {
 .lab-mark .lab-share {
   fill: var(--tone-good);
   stroke: none;
+}
+
+.is-outdated.is-roomy {
+  white-space: normal;
 }
 
 .is-outdated .lab-share {

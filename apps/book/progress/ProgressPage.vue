@@ -42,7 +42,7 @@ const print = (): void => globalThis.print()
           <td class="labs">
             <p v-for="lab of row.labs" :key="lab.id">
               <a :href="labAddress(lab.id)">{{ lab.title }}</a>
-              <LabMark :progress="lab.progress" :is-challenge="isChallengeId(lab.id)" />
+              <LabMark :progress="lab.progress" :is-challenge="isChallengeId(lab.id)" is-roomy />
             </p>
           </td>
         </tr>

@@ -55,7 +55,7 @@ const nextTask = computed(() => tasks.value.find(({ isPassed }) => !isPassed))
     <div :id="`about-${stop.id}`" class="stop-details panel" role="tooltip">
       <b>{{ stop.title }}</b>
       <span class="soft">{{ stop.summary }}</span>
-      <LabMark :progress="stop.progress" />
+      <LabMark :progress="stop.progress" is-roomy />
     </div>
     <div v-if="stop.branches.length > 0" class="stop-branches">
       <LabBranch v-for="lab of stop.branches" :key="lab.id" :lab="lab" />

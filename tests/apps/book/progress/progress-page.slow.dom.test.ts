@@ -37,7 +37,9 @@ test('imported progress replaces an earlier error, survives a reload, and is in 
   expect(messages()).toBe(
     'Merged the reading progress and answers from the file into your current progress. 03-gossip: loaded your code.',
   )
-  expect(firstRow(page)).toBe(`Gossip 2 of 3 ${challenge.title} no medal ${manifest.title} 100 of 100 points`)
+  expect(firstRow(page)).toBe(
+    `Gossip 2 of 3 ${challenge.title} no medal ${manifest.title} 100 of 100 points (not checked)`,
+  )
   vi.resetModules()
   const reloaded = await open()
   expect(firstRow(reloaded)).toBe(firstRow(page))
@@ -75,5 +77,7 @@ test('updates the points when a lab is solved in another tab', async () => {
   localStorage.setItem(workStorageKey('03-gossip'), solved)
   notifyStorageChange(workStorageKey('03-gossip'))
   await settle()
-  expect(firstRow(page)).toBe(`Gossip 0 of 3 ${challenge.title} no medal ${manifest.title} 100 of 100 points`)
+  expect(firstRow(page)).toBe(
+    `Gossip 0 of 3 ${challenge.title} no medal ${manifest.title} 100 of 100 points (not checked)`,
+  )
 })

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
+import { digestOfDirectory } from '../../../../course/labs/lab-directory.ts'
 import { beginWithLabs, progress, runCli, workspace } from '../../support/workspace.ts'
 
 beginWithLabs('03-gossip')
@@ -14,7 +15,7 @@ const tasks = findManifest('03-gossip').tasks.map(({ id }) => id)
 
 /** With a fanout of 1 and no repair, the message dies out. */
 async function readNote(passed, options) {
-  progress.update('03-gossip', () => ({ passed, hints: {} }))
+  progress.record('03-gossip', passed, digestOfDirectory(join(workspace, 'labs/03-gossip'), findManifest('03-gossip')))
   const { out } = await runCli(`run gossip --seed 1 --set fanout=1 ${options}`, { plain: true })
   expect(out).toContain('time to 95%: not reached')
   return out.split('\n\n').find((block) => block.includes('lab check'))
