@@ -16,10 +16,11 @@ test.each(readManifests())("the browser compiles $id's starter and solution, and
     const files = Object.fromEntries(manifest.files.map((file) => [file, read(file)]))
     const { scripts, faults } = compile(files)
     expect(faults).toEqual([])
-    for (const file of manifest.files) {
+    // Lab 16g imports types.ts only for its types, so that file has no script.
+    for (const file of manifest.files.filter((each) => each !== 'types.ts')) {
       // Stack traces refer to lines in the compiled script, so its line numbers must match those of the source.
       expect(scripts[file]!.split('\n').length).toBe(files[file]!.split('\n').length)
-      expect(service.typeErrors({ files, file, at: 0 })).toEqual([])
     }
+    for (const file of manifest.files) expect(service.typeErrors({ files, file, at: 0 })).toEqual([])
   }
 })
