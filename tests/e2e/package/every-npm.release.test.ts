@@ -77,7 +77,7 @@ describe.each(npmVersions)('npm %s', (version) => {
     'Peerlab can be installed from <git URL>%s with the command in docs/install.md',
     (branch) => {
       const docs = readFileSync(join(projectRoot, 'docs', 'install.md'), 'utf8')
-      const [, install = ''] = /^npm (install .*)git\+file:\S*#package/m.exec(docs) ?? []
+      const [, install = ''] = /`npm (install .*)"git\+file:\S*#package"`/.exec(docs) ?? []
       const folder = createTempDir()
       run(version, folder, 'npm', ...install.trim().split(' '), `git+${pathToFileURL(repository).href}${branch}`)
       expect(run(version, folder, 'npx', '--no', 'peerlab', 'init').stdout).toMatch(/^peerlab init$/m)
