@@ -23,6 +23,7 @@ export const releases = [
   'd317648',
   '910d66a',
   'e9de7b4',
+  'cc5185a',
 ]
 
 /** The contents of a lab's files, by name. */
