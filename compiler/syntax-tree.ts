@@ -6,6 +6,9 @@ export type Insertion = readonly [offset: number, text: string, origin?: Positio
 
 export type Loop = Extract<AnyNode, { readonly type: `${'For' | 'ForIn' | 'ForOf' | 'While' | 'DoWhile'}Statement` }>
 
+/** JavaScript's line terminators, which source maps and stack traces also count. */
+const lineTerminator = /\r\n|[\n\r\u2028\u2029]/
+
 /** Statements to add to a loop. */
 export interface LoopProbe {
   /** Runs before the loop, in a block that encloses it. */
@@ -46,7 +49,7 @@ export function withInsertions(
   let line = 0
   for (const [offset, text] of insertions.toSorted(([a], [b]) => a - b)) {
     const before = source.slice(copiedUpTo, offset)
-    line += before.split('\n').length - 1
+    line += before.split(lineTerminator).length - 1
     edited += isExcluded?.(line) ? before : before + text
     copiedUpTo = offset
   }

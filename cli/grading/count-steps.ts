@@ -1,11 +1,11 @@
 import { parse, type AnyNode } from 'acorn'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
-import { instrumentLoops, walk, withInsertions, type Insertion } from '../../compiler/syntax-tree.ts'
+import { instrumentLoops, isFunction, walk, withInsertions, type Insertion } from '../../compiler/syntax-tree.ts'
 import { stepCounterName } from './sandbox/step-name.ts'
 
 /**
- * Instruments a script with a counter call at the start of every function and loop iteration, so that the step limit is
- * the same on every machine. Line numbers don't change, which keeps the source map valid.
+ * Instruments a script with a counter call at the start of every function, initializer, and loop iteration, so that the
+ * step limit is the same on every machine. Line numbers don't change, which keeps the source map valid.
  *
  * @param isExcluded Whether to leave a zero-based line uninstrumented.
  */
@@ -14,20 +14,46 @@ export function countSteps(code: string, isExcluded?: (line: number) => boolean)
     throw new LabProblem(`the character ${stepCounterName} is reserved by the grader, so use a different name`)
   const program = parse(code, { ecmaVersion: 'latest' })
   const inLoops = instrumentLoops(program, () => ({ perIteration: `${stepCounterName}();` }))
-  // Functions go first, because an arrow function that ends a loop's body has to close before the body does.
-  return withInsertions(code, [...instrumentFunctions(program), ...inLoops], isExcluded)
+  // Expressions go first, because one that ends a statement has to close before the statement does.
+  return withInsertions(code, [...instrumentFunctions(program), ...inLoops, ...rebindInWith(program)], isExcluded)
 }
 
 function instrumentFunctions(program: AnyNode): Insertion[] {
   const insertions: Insertion[] = []
   walk(program, (node) => {
+    const initializer = initializerOf(node)
+    if (initializer && !isFunction(initializer)) insertions.push(...countExpression(initializer))
     if (!('params' in node)) return
     const { body } = node
     if (body.type === 'BlockStatement') {
       // Insert after any directives, because 'use strict' only takes effect at the start of a function.
       const lastDirective = body.body.findLast((statement) => 'directive' in statement)
       insertions.push([lastDirective?.end ?? body.start + 1, `${stepCounterName}();`])
-    } else insertions.push([body.start, `(${stepCounterName}(),`], [body.end, ')'])
+    } else insertions.push(...countExpression(body))
+  })
+  return insertions
+}
+
+/** Fields, default values, and a parameter's computed keys run before any function body, so they could recurse for free. */
+function initializerOf(node: AnyNode): AnyNode | null | undefined {
+  if (node.type === 'PropertyDefinition') return node.value
+  if (node.type === 'AssignmentPattern') return node.right
+  return node.type === 'Property' && node.computed ? node.key : undefined
+}
+
+function countExpression({ start, end }: AnyNode): Insertion[] {
+  return [
+    [start, `(${stepCounterName}(),`],
+    [end, ')'],
+  ]
+}
+
+/** The object in a `with` statement can shadow any name, so its body gets the counter from a literal's prototype. */
+function rebindInWith(program: AnyNode): Insertion[] {
+  const insertions: Insertion[] = []
+  walk(program, (node) => {
+    if (node.type !== 'WithStatement') return
+    insertions.push([node.body.start, `{const ${stepCounterName}=true.${stepCounterName};`], [node.body.end, '}'])
   })
   return insertions
 }

@@ -139,3 +139,5 @@ function toFailure(error: unknown): object {
 restrictGlobals((text) => (printed += `${text}\n`), consoleBudget, step)
 lockBuiltins()
 Object.defineProperty(globalThis, stepCounterName, { value: step })
+// For the body of a `with` statement. See count-steps.ts.
+Object.defineProperty(Boolean.prototype, stepCounterName, { value: step })

@@ -109,14 +109,24 @@ test('countSteps counts every call and loop iteration without changing the resul
   let steps = 0
   const result = runInNewContext(countSteps(code), { ǂ: () => void steps++ }) as unknown
   expect(result).toBe(runInNewContext(code))
-  // The steps are 3 outer and 6 inner iterations, 3 calls to each of four functions, 3 do-while iterations with one
-  // call each, and isStrict.
+  // The steps are 3 outer and 6 inner iterations, 3 calls to each of four functions, 3 default values, 3 do-while
+  // iterations with one call each, and isStrict.
   expect(result).toBe(6)
-  expect(steps).toEqual(3 + 6 + 12 + 6 + 1)
+  expect(steps).toEqual(3 + 6 + 12 + 3 + 6 + 1)
   expect(countSteps('for (;;)\n  f(() => 1)', (line) => line === 1)).toBe('for (;;)\n  f(() => 1)')
   expect(countSteps('f(() => 1)\nf(() => 2)', (line) => line === 0)).toBe('f(() => 1)\nf(() => (ǂ(),2))')
   for (const spelling of ['ǂ', '\\u01c2', '\\u{1C2}'])
     expect(() => countSteps(`let ${spelling}`)).toThrow('is reserved')
+})
+
+test.each([
+  'class A { next = depth-- > 0 && new A() }; new A()',
+  'function* f(next = depth-- > 0 && f()) {}; f()',
+  'function* f({ [depth-- > 0 && f({})]: next }) {}; f({})',
+])('countSteps counts recursion that never enters a function body, as in %s', (code) => {
+  let steps = 0
+  runInNewContext(countSteps(code), { ǂ: () => void steps++, depth: 4 })
+  expect(steps).toBe(5)
 })
 
 test('readKey trims whitespace and requires at least 16 bytes', () => {
