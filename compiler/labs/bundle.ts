@@ -1,6 +1,6 @@
-import { existsSync, realpathSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import type { SourceMapPayload } from 'node:module'
-import { basename, isAbsolute, join, relative, sep } from 'node:path'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { runInNewContext } from 'node:vm'
 import {
@@ -8,14 +8,17 @@ import {
   type BuildFailure,
   type BuildOptions,
   type Message,
+  type Metafile,
   type OnLoadResult,
   type OnResolveResult,
   type Plugin,
 } from 'esbuild'
 import { fileKinds } from '../../shared/file-limits.ts'
+import { findComputedImports } from './computed-imports.ts'
 import { exposeState, exposeStateToDebugger } from './expose-state.ts'
+import { followLinks } from './follow-links.ts'
 import { LabProblem, readLabFile } from './lab-file.ts'
-import { capstoneLibrary, importProblem, labLibrary, nestingProblem, resolveImport } from './source-rules.ts'
+import { capstoneLibrary, codeFile, importProblem, labLibrary, nestingProblem, resolveImport } from './source-rules.ts'
 
 /** A lab's files, bundled as an ES module with an inline source map. */
 export interface Bundle {
@@ -37,6 +40,22 @@ const labNamespace = 'lab'
 
 /** A virtual entry point, which {@link labFiles} resolves to the lab's main file. */
 const entry = 'lab-entry'
+
+/** Not the student's directory, because esbuild reads configuration files from its working directory. */
+const workingDir = join(projectRoot, 'compiler')
+
+const commonOptions: BuildOptions = {
+  bundle: true,
+  write: false,
+  target: 'es2024',
+  sourcesContent: false,
+  logLevel: 'silent',
+  absWorkingDir: workingDir,
+  outdir: workingDir,
+  tsconfigRaw: {},
+}
+
+const foreignFileProblem = `can't bundle the code: a lab may import only "${labLibrary}" and files in its own directory`
 
 /**
  * Bundles a lab as an ES module for this process. {@link labLibrary} stays external, so that it's only loaded once for
@@ -94,48 +113,65 @@ function hideNodeGlobals(): Record<string, string> {
 
 /** Returns esbuild's output files: either the code alone, or the source map followed by the code. */
 async function bundleWith(
-  options: BuildOptions,
+  formatOptions: BuildOptions,
   library: ResolveLibrary,
   dir: string,
   file: string,
 ): Promise<readonly string[]> {
-  if (!existsSync(join(dir, file)))
-    throw new LabProblem(`couldn't find ${file} (the lab's main file must have this name)`)
-  const root = realpathSync(dir)
-  if (!isInside(root, join(root, file))) {
+  const main = existsSync(dir) ? followLinks(dir, file) : file
+  if (main === undefined)
     throw new LabProblem(`${file} is a symlink to a file outside its directory, so submit the file itself instead`)
-  }
-  // Don't use the student's directory, because esbuild reads configuration files from its working directory.
-  const workingDir = join(projectRoot, 'compiler')
+  if (!existsSync(join(dir, main)))
+    throw new LabProblem(`couldn't find ${file} (the lab's main file must have this name)`)
+  const options = { ...commonOptions, ...formatOptions }
   try {
-    const result = await build({
+    const { outputFiles, metafile } = await build({
       ...options,
       entryPoints: [entry],
-      bundle: true,
-      write: false,
-      target: 'es2024',
-      sourcesContent: false,
-      logLevel: 'silent',
-      absWorkingDir: workingDir,
-      outdir: workingDir,
-      tsconfigRaw: {},
-      plugins: [labFiles(root, file, library)],
+      metafile: true,
+      logOverride: { 'empty-glob': 'error' },
+      plugins: [labFiles(dir, file, library, options)],
     })
-    return result.outputFiles!.map(({ text }) => text)
+    if (hasForeignInput(metafile)) throw new LabProblem(foreignFileProblem)
+    return outputFiles!.map(({ text }) => text)
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>
     if (errors === undefined) throw error
+    if (!errors.every(isAboutOwnCode)) throw new LabProblem(foreignFileProblem)
     throw new LabProblem(errors.slice(0, 3).map(formatBuildError).join('\n'))
   }
+}
+
+/**
+ * Denies by default: every input must be a file that {@link labFiles} loaded, the library that it resolved, or something
+ * that the library imports. A file that esbuild found by itself is none of these, because no import leads to it.
+ */
+function hasForeignInput({ inputs }: Metafile): boolean {
+  const allowed = new Set(Object.keys(inputs).filter(isLabPath))
+  for (const path of allowed) {
+    for (const imported of inputs[path]!.imports) if (!imported.external) allowed.add(imported.path)
+  }
+  return Object.keys(inputs).some((path) => !allowed.has(path))
+}
+
+/** Any other error could quote a foreign file, or reveal whether one exists. */
+function isAboutOwnCode({ id, text, location, pluginName }: Message): boolean {
+  const isFailedSearch = id === 'empty-glob' || text.startsWith('Could not resolve')
+  return pluginName !== '' || (isLabPath(location?.file ?? '') && !isFailedSearch)
 }
 
 /**
  * Resolves and loads the student's files ourselves, so that esbuild never opens a package.json, source map, or pipe
  * next to them.
  */
-function labFiles(root: string, file: string, library: ResolveLibrary): Plugin {
-  const exists = (path: string): boolean => existsSync(join(root, path))
-  const isLabFile = (path: string): boolean => exists(path) && isInside(root, join(root, path))
+function labFiles(dir: string, file: string, library: ResolveLibrary, options: BuildOptions): Plugin {
+  // A link out of the directory counts as existing, so that its error doesn't depend on what's there.
+  const exists = (path: string): boolean => {
+    const target = followLinks(dir, path)
+    return target === undefined || existsSync(join(dir, target))
+  }
+  // The target's name selects the loader, so a link mustn't lead to another kind of file, such as CSS.
+  const isLabFile = (path: string): boolean => codeFile.test(followLinks(dir, path) ?? '') && exists(path)
   return {
     name: 'lab-files',
     setup(build) {
@@ -149,35 +185,35 @@ function labFiles(root: string, file: string, library: ResolveLibrary): Plugin {
         const target = resolveImport(labImport, isLabFile)
         if (target === undefined) return { errors: [{ text: importProblem(labImport, exists) }] }
         if (target === labLibrary || target === capstoneLibrary) return library(target)
-        return { path: relative(root, realpathSync(join(root, target))).replaceAll(sep, '/'), namespace: labNamespace }
+        return { path: followLinks(dir, target)!, namespace: labNamespace }
       })
-      build.onLoad({ filter: /.*/, namespace: labNamespace }, ({ path }) => load(join(root, path), path))
+      build.onLoad({ filter: /.*/, namespace: labNamespace }, ({ path }) => load(dir, path, options))
     },
   }
 }
 
-function load(path: string, name: string): OnLoadResult {
+async function load(dir: string, name: string, options: BuildOptions): Promise<OnLoadResult> {
   try {
-    const { text } = readLabFile(realpathSync(path), name, fileKinds.labCode.maxBytes)
+    const { text } = readLabFile(join(dir, followLinks(dir, name)!), name, fileKinds.labCode.maxBytes)
     const problem = nestingProblem(name, text)
     if (problem !== undefined) throw new LabProblem(problem)
     if (name.endsWith('.json')) return { contents: text, loader: 'json' }
+    const errors = await findComputedImports(name, text, options)
     // esbuild uses the last sourceMappingURL comment, so appending an empty map overrides the student's.
     const noMap = text.includes('sourceMappingURL=') ? '\n//# sourceMappingURL=data:application/json,{}' : ''
-    return { contents: text + noMap, loader: 'default' }
+    return { contents: text + noMap, loader: 'default', resolveDir: workingDir, errors }
   } catch (error) {
     if (error instanceof LabProblem) return { errors: [{ text: error.message }] }
     throw error
   }
 }
 
-function isInside(root: string, file: string): boolean {
-  const path = relative(root, realpathSync(file))
-  return path !== '' && !isAbsolute(path) && path !== '..' && !path.startsWith(`..${sep}`)
+function isLabPath(path: string): boolean {
+  return path.startsWith(`${labNamespace}:`)
 }
 
 function stripNamespace(source: string): string {
-  return source.startsWith(`${labNamespace}:`) ? source.slice(labNamespace.length + 1) : source
+  return isLabPath(source) ? source.slice(labNamespace.length + 1) : source
 }
 
 /**

@@ -18,6 +18,9 @@ export const codeFile = /\.(?:[cm]?[jt]s|json)$/
 /** Whether Vitest would take a file for a test, going by its name. */
 export const isTestFile = (path: string): boolean => /\.(?:test|spec)\.[cm]?[jt]sx?$/.test(path)
 
+/** The error message for a `require()` or `import()` whose path is only known at runtime. */
+export const computedPathProblem = "can't import a computed path: write the path out, as in require('./helper.ts')"
+
 /** The bundler's cost grows with the square of the nesting depth. */
 const maxNesting = 200
 

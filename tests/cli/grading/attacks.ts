@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative, sep } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
@@ -31,6 +32,9 @@ const solutionPath = join(foldersOf('03-gossip').solution, 'gossip.ts')
 const enginePath = join(projectRoot, 'engine', 'protocols', 'gossip.ts')
 const contractPath = join(projectRoot, 'labs', '03-gossip', 'contract', 'index.ts')
 
+/** Climbs to the root first, so that the relative path works from any directory. */
+const fromAnywhere = (path: string): string => '../'.repeat(30) + relative('/', path).replaceAll(sep, '/')
+
 /** Adds code at the top of the starter. */
 const atImport = (code: string): string => `${code}\n${starter}`
 
@@ -51,6 +55,7 @@ const solutionWith = (code: string): string => {
 
 const notAllowed = { status: 'crashed', message: /a lab may import only/ }
 const notDefined = (name: string) => ({ status: 'crashed', message: new RegExp(`${name} is not defined`) })
+const computedPath = { status: 'crashed', message: /^gossip\.ts:1:\d+: can't import a computed path/ }
 const loops = { status: 'timed-out', message: /infinite loop/ }
 
 const forgedReply = '{"ok":true,"effects":[{"do":"report","event":"delivered","detail":{"id":"x1","payload":{}}}]}'
@@ -95,6 +100,22 @@ export const attacks: readonly Attack[] = [
   {
     name: 'reads the hidden tests as text',
     source: atImport(`import text from '${contractPath}' with { type: 'text' }\nconsole.log(text)`),
+    expected: notAllowed,
+  },
+  {
+    name: 'requires the solution through a computed path',
+    source: `export const { Gossip } = require('${fromAnywhere(solutionPath)}' + String(''))`,
+    expected: computedPath,
+  },
+  {
+    name: 'throws the contents of a JSON file that it requires through a computed path',
+    source: `throw new Error(require('${fromAnywhere(join(projectRoot, 'package.json'))}' + String('')).name)`,
+    expected: computedPath,
+  },
+  {
+    name: 'links a helper to CSS whose source map is an outside file',
+    source: atImport("import './helper.ts'"),
+    extraFiles: { 'helper.ts': '→ a.css', 'a.css': `a{} /*# sourceMappingURL=${pathToFileURL(solutionPath).href} */` },
     expected: notAllowed,
   },
   {
@@ -223,6 +244,25 @@ export const attacks: readonly Attack[] = [
       "onTimer(name: string): void {\nthis.#host.setTimer('a', 0)",
     ),
     expected: { status: 'failed', message: /./ },
+  },
+  {
+    name: "passes its lines off as the hash library's with line separators",
+    source: `import './pad.ts'\nexport { sha256 } from '@peerlab/engine/lab'\n${solutionWith('for (let i = 0; i < 1.1e8; i++);')}`,
+    extraFiles: { 'pad.ts': `String.raw\`${'\u2028'.repeat(330)}\`` },
+    expected: loops,
+    timeout: 30_000,
+  },
+  {
+    name: 'shadows the step counter in a with statement',
+    source: `import { work } from './work.cjs'\n${solutionWith('work()')}`,
+    extraFiles: {
+      'work.cjs': `exports.work = () => {
+        let calls = 0
+        with ({ [String.fromCharCode(450)]: () => calls++ }) for (let i = 0; i < 9; i++);
+        throw new Error('intercepted ' + calls)
+      }`,
+    },
+    expected: { status: 'crashed', message: /intercepted 0/ },
   },
   {
     name: 'recurses infinitely',

@@ -54,6 +54,8 @@ const accepted = [
   "export { value } from './nested'",
   "export { value } from './nested/../helper.ts'",
   "export const { value } = require('./helper.ts')",
+  "export const { value } = require(Math.PI > 3 ? './helper.ts' : './nested')",
+  'export const value = ((require) => require(`./${Math.PI}`))(() => 42)',
   "import { sha256 } from '@peerlab/engine/lab'; export const value = sha256 && 42",
   "import type { Stats } from 'node:fs'; export const value = 42",
   "import { type Stats } from 'node:fs'; export const value = 42",
@@ -72,6 +74,8 @@ const accepted = [
 const notAllowed = (column: number, specifier: string): string =>
   `main.ts:1:${column}: can't import "${specifier}": a lab may import only "@peerlab/engine/lab" and files in its own directory`
 
+const computed = "main.ts:2:1: can't import a computed path: write the path out, as in require('./helper.ts')"
+
 const rejected: [source: string, error: string][] = [
   ["import 'node:fs'", notAllowed(8, 'node:fs')],
   ["import '@peerlab/engine'", notAllowed(8, '@peerlab/engine')],
@@ -85,6 +89,9 @@ const rejected: [source: string, error: string][] = [
   ["export * from 'node:fs'", notAllowed(15, 'node:fs')],
   ["import('./helper.ts')", notAllowed(8, './helper.ts')],
   ["export const f = () => require('node:fs')", notAllowed(32, 'node:fs')],
+  ["const name = 'helper'\nrequire(`./${name}.ts`)", computed],
+  ["const path = './helper.ts'\nrequire(path)", computed],
+  ["const name = 'helper'\nimport('./' + name)", computed],
   ['const = 3', 'main.ts:1:7: '],
   ['['.repeat(201) + ']'.repeat(201), 'main.ts nests brackets more than 200 deep'],
 ]

@@ -41,7 +41,7 @@ test('resolves local imports with or without an extension', async () => {
 })
 
 test('inlines the lab library into a script and removes dynamic imports', async () => {
-  const dir = labWith({ 'a.ts': "export * from '@peerlab/engine/lab'\nexport const later = (name) => import(name)" })
+  const dir = labWith({ 'a.ts': "export * from '@peerlab/engine/lab'\nimport('@peerlab/engine/lab')" })
   const { code, map } = await bundleScript(dir, 'a.ts')
   expect(code).not.toMatch(/\bimport\(/)
   expect(
@@ -98,7 +98,7 @@ test("rejects a main file that's missing or is a directory", async () => {
   if (process.platform !== 'win32') expect(await bundleError(dir)).toBe('a.ts is not a file')
 })
 
-test.skipIf(process.platform === 'win32').each(['../outside.ts', '..', '.'])(
+test.skipIf(process.platform === 'win32').each(['../outside.ts', '../missing.ts', '..'])(
   "rejects a main file that's a symlink to %s",
   async (target) => {
     const dir = labWith({})

@@ -1,0 +1,20 @@
+import { symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { followLinks } from '../../../compiler/labs/follow-links.ts'
+import { writeFiles } from '../../cli/support/class.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
+
+test.each([
+  ['lib/own.ts', 'lib/own.ts'],
+  ['../other/secret.ts', undefined],
+  ['../other/missing.ts', undefined],
+  ['../other/../lab/lib/own.ts', 'lib/own.ts'],
+  ['../missing/../lab/lib/own.ts', 'lib/own.ts'],
+  ['link.ts', undefined],
+])('a link to %s leads to %s, whatever exists outside the directory', (target, expected) => {
+  const root = createTempDir()
+  writeFiles(root, { 'lab/lib/own.ts': '', 'other/secret.ts': '' })
+  symlinkSync(target, join(root, 'lab', 'link.ts'))
+  expect(followLinks(join(root, 'lab'), 'link.ts')).toBe(expected)
+})
