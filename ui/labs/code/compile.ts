@@ -5,8 +5,14 @@ import { exposeState, exposeStateToDebugger } from '../../../compiler/labs/expos
 import { findImports } from '../../../compiler/labs/find-imports.ts'
 import { preventTailCalls } from '../../../compiler/labs/prevent-tail-calls.ts'
 import { reportLoops } from '../../../compiler/labs/report-loops.ts'
-import { importProblem, nestingProblem, resolveImport } from '../../../compiler/labs/source-rules.ts'
+import {
+  computedPathProblem,
+  importProblem,
+  nestingProblem,
+  resolveImport,
+} from '../../../compiler/labs/source-rules.ts'
 import { findProgram } from '../../../course/labs/program.ts'
+import { findComputedImports } from './find-computed-imports.ts'
 import { findMissingExports } from './find-missing-exports.ts'
 import { findValueNamespaces } from './find-namespaces.ts'
 import type { Files } from './labs.ts'
@@ -101,6 +107,9 @@ function findErrors(file: string, text: string, modules: Files): CompileError[] 
     const namespaces = findValueNamespaces(program)
     if (namespaces.length > 0)
       return namespaces.map(({ name, ...position }) => ({ file, ...position, message: strings.checks.namespace(name) }))
+
+    const computed = findComputedImports(program)
+    if (computed.length > 0) return computed.map((position) => ({ file, ...position, message: computedPathProblem }))
 
     const [mainFile] = Object.keys(modules)
     const rejected = findImports(modules[file]!).filter(
