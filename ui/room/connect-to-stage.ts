@@ -9,6 +9,10 @@ const isDown = ref(false)
 /** True while this window has lost the session server and can't reconnect. */
 export const isServerDown = readonly(isDown)
 
+const reconnects = ref(0)
+/** Increases when the server responds after an outage, however brief. */
+export const reconnectCount = readonly(reconnects)
+
 /**
  * Connects this window to the session server, and reconnects if the socket closes or the heartbeats stop. After a
  * laptop wakes from sleep, a dead socket often still appears to be open. Changes made while disconnected are dropped,
@@ -33,6 +37,7 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
     currentSocket.onmessage = ({ data }: MessageEvent<string>) => {
       if (currentSocket !== socket) return
       lastMessageMs = Date.now()
+      if (lostAtMs !== undefined) reconnects.value++
       lostAtMs = undefined
       isDown.value = false
       const message = JSON.parse(data) as ServerMessage

@@ -15,6 +15,7 @@ import { chosenPlan } from '../../../ui/room/offered-plans.ts'
 import { joinRoom } from '../../../ui/room/room-state.ts'
 import { isServed, presentationId } from '../../../ui/room/served.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
+import { reloadAfterOutage } from '../deck/reload-after-outage.ts'
 import { reloadOnNewSlides } from '../deck/reload-on-new-slides.ts'
 import { selectSlides } from '../deck/select-slides.ts'
 import { slidevHost } from '../deck/slidev-host.ts'
@@ -42,6 +43,7 @@ export default defineAppSetup(async ({ app, router }) => {
   const ownState = sessionMap(`peerlab.own-state:${chosenPlan ?? presentationId}`)
   await joinRoom(watchAlone(isServed ? connectToStage : connectWindows, wantsCaptions, ownState))
   reloadOnNewSlides()
+  reloadAfterOutage()
   // Slidev's dev server keeps an author's windows in sync on its own.
   if (isServed && import.meta.hot === undefined) await syncSlidePosition(router)
   // Preload the simulator and its views so that jumping to a demo is fast. Wait until the first slide has been painted,

@@ -73,6 +73,7 @@ async function startDecks({
     '/ui/player/idle-worker.ts': { prepareWorker: logCall('worker') },
     '/ui/player/custom-scenarios.ts': { loadServedScenario: logCall('scenario') },
     '/ui/room/connect-to-stage.ts': { connectToStage: logCall('server') },
+    '/slides/theme/deck/reload-after-outage.ts': { reloadAfterOutage: () => {} },
     '/ui/room/connect-windows.ts': { connectWindows: logCall('windows') },
     '/slides/theme/deck/sync-slide-position.ts': { syncSlidePosition: logCall('follow') },
     '/slides/theme/deck/blur-after-pointer-use.ts': { blurAfterPointerUse: logCall('keyboard') },

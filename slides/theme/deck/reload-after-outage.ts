@@ -1,0 +1,18 @@
+import { watch } from 'vue'
+import { reconnectCount } from '../../../ui/room/connect-to-stage.ts'
+
+/**
+ * Reloads this window when the server is back, if a download has failed. Browsers remember a failed `import()` until the
+ * page reloads, so its slide would stay broken. Each reload takes a new outage, so a missing file can't cause a loop.
+ */
+export function reloadAfterOutage(): void {
+  let hasFailed = false
+  function onElementError({ target }: Event): void {
+    hasFailed ||= target instanceof HTMLImageElement && target.src.startsWith(`${location.origin}/`)
+  }
+  addEventListener('vite:preloadError', () => (hasFailed = true))
+  addEventListener('error', onElementError, { capture: true })
+  watch(reconnectCount, () => {
+    if (hasFailed) location.reload()
+  })
+}
