@@ -1,7 +1,7 @@
 import { findProgram } from '../../course/labs/program.ts'
 import { Compiler } from '../../ui/labs/code/compiler.ts'
 import type { Files, Lab } from '../../ui/labs/code/labs.ts'
-import { changedFiles, type Work } from '../../ui/labs/code/work.ts'
+import { changedFiles, splitFiles, type Work } from '../../ui/labs/code/work.ts'
 import { downloadFile } from '../../ui/page/download-file.ts'
 import { pack, type FilesByLab } from './lab-archive.ts'
 import { strings } from './strings.ts'
@@ -31,8 +31,7 @@ export interface Loaded extends Pick<Work, 'files' | 'helpers'> {
 
 /** Adds the files from an archive to a lab's work. A page that edits a workspace gets its helpers from the disk. */
 export function addLoaded({ id, starter }: Pick<Lab, 'id' | 'starter'>, work: Work, loaded: Files): Loaded {
-  const own = Object.fromEntries(Object.entries(loaded).filter(([path]) => path in starter))
-  const added = Object.fromEntries(Object.entries(loaded).filter(([path]) => !(path in starter)))
+  const { own, helpers: added } = splitFiles(loaded, starter)
   const files = { ...work.files, ...own }
   const changed = Object.keys(changedFiles(work.helpers ?? {}, added))
   const kind = syncStatus(id)?.kind

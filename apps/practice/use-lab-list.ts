@@ -8,15 +8,7 @@ import { labs } from '../../ui/labs/code/labs.ts'
 import { siteAddress } from './run-place.ts'
 import { workStore } from '../../ui/labs/code/work-store.ts'
 import { strings } from './strings.ts'
-import {
-  allFiles,
-  haveSameText,
-  replaceFiles,
-  replaceHelpers,
-  summarizeWork,
-  withStarter,
-  type Work,
-} from '../../ui/labs/code/work.ts'
+import { allFiles, haveSameText, replaceFiles, summarizeWork, withStarter, type Work } from '../../ui/labs/code/work.ts'
 import { syncStatus } from './workspace/connect.ts'
 
 /** Tracks the student's saved work in every lab, and loads or downloads it as an archive. */
@@ -74,11 +66,10 @@ export function useLabList() {
         labsByResult.skipped.push(id)
         continue
       }
-      const updated = replaceFiles(replaceHelpers(work, helpers), files, starter)
+      const updated = replaceFiles(work, files, starter, helpers)
       workStore.write(id, updated)
       labsByResult.loaded.push(id)
-      if (updated.before === work.files || updated.versions?.length !== work.versions?.length)
-        labsByResult.replaced.push(id)
+      if (updated.before !== undefined && updated.before !== work.before) labsByResult.replaced.push(id)
     }
     isSaved.value = workStore.unsavedLabs.length === 0
     statusText.value = (['loaded', 'replaced', 'skipped'] as const)

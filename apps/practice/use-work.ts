@@ -19,7 +19,7 @@ import {
   haveSameText,
   mergeCounts,
   replaceFiles,
-  replaceHelpers,
+  splitFiles,
   withStarter,
   type Version,
   type Work,
@@ -149,14 +149,19 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   /** Replaces the files that have these names, and keeps the current files in the version history. */
   function replace(files: Files, helpers?: Files): void {
     save((latest) => ({
-      ...replaceFiles(replaceHelpers(latest, helpers ?? latest.helpers), { ...latest.files, ...files }, lab.starter),
+      ...replaceFiles(latest, { ...latest.files, ...files }, lab.starter, helpers),
       syncNotice: undefined, // It says what's in the editor, which is about to change.
     }))
   }
 
   function undo(): void {
     const { before } = work.value
-    if (before !== undefined) save((latest) => ({ ...replaceFiles(latest, before, lab.starter), before: undefined }))
+    if (before === undefined) return
+    const { own, helpers } = splitFiles(before, lab.starter)
+    save((latest) => ({
+      ...replaceFiles(latest, own, lab.starter, latest.helpers && { ...latest.helpers, ...helpers }),
+      before: undefined,
+    }))
   }
 
   function deleteVersion({ files }: Version): void {

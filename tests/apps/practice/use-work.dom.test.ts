@@ -131,6 +131,27 @@ test('Undo keeps both the current and the previous code when the work was saved 
   expect(textsOf(readSaved())).toEqual({ current: 'older', versions: ['newer', 'older'] })
 })
 
+test.each([
+  ['the main file and its helper', "import './c.ts' // loaded"],
+  ['only the helper', "import './c.ts'"],
+])('loading %s adds one version, and Undo restores both', async (_, main) => {
+  const mine = { files: filesOf("import './c.ts'"), helpers: { 'c.ts': 'mine' } }
+  const { page, readSaved } = await open({ ...mine, passed: [], hints: {} })
+  page.replace(filesOf(main), { 'c.ts': 'loaded' })
+  expect(readSaved().versions).toEqual([{ files: { ...mine.files, ...mine.helpers } }])
+  page.undo()
+  const { files, helpers } = readSaved()
+  expect({ files, helpers }).toEqual(mine)
+})
+
+test('a reset keeps the helpers in its version, so a later load loses none of them', async () => {
+  const files = filesOf("import './c.ts'")
+  const { page, readSaved } = await open({ files, helpers: { 'c.ts': 'mine' }, passed: [], hints: {} })
+  page.replace(starter)
+  page.replace(files, { 'c.ts': 'loaded' })
+  expect(readSaved().versions).toEqual([{ files: { ...files, 'c.ts': 'mine' } }])
+})
+
 test('keeps the latest edit if another tab writes back older code', async () => {
   const { page, readSaved } = await open({ files: filesOf('mine'), passed: [], hints: {}, editedAt: 2 })
   store({ files: filesOf('older'), editedAt: 1 })

@@ -19,7 +19,7 @@ export interface Work extends Passes {
   readonly editedAt?: number | undefined
   /** True while `files` is an unmodified copy of the starter code, in which case newer starter code may replace it. */
   readonly isUntouched?: boolean | undefined
-  /** The files that Undo restores. Set when the files are replaced, and cleared by the next edit. */
+  /** The files and helpers that Undo restores. Set when the files are replaced, and cleared by the next edit. */
   readonly before?: Files | undefined
   /** Earlier versions of the files, most recent first. Only the student can delete one, unless it `isFromDisk`. */
   readonly versions?: readonly Version[] | undefined
@@ -84,18 +84,24 @@ export function editFiles(work: Work, files: Files, starter: Files): Work {
   return { ...rest, files, editedAt: Date.now(), ...(haveSameText(files, starter) && { isUntouched: true }) }
 }
 
-/** Replaces the files, and keeps the current ones in the version history unless they're unmodified starter code. */
-export function replaceFiles(work: Work, files: Files, starter: Files): Work {
+/** Replaces the files and their helpers, and keeps the current code as one version unless it's unmodified starter code. */
+export function replaceFiles(work: Work, files: Files, starter: Files, helpers = work.helpers): Work {
   const edited = editFiles(work, files, starter)
-  if (edited === work || haveSameText(work.files, starter)) return edited
-  return { ...addVersions(edited, [work]), before: work.files }
+  const replaced = helpers === work.helpers ? edited : { ...edited, helpers }
+  const overwritten = changedFiles(helpers ?? {}, work.helpers ?? {})
+  if (haveSameText(work.files, starter) || (edited === work && Object.keys(overwritten).length === 0)) return replaced
+  // A workspace's helpers stay on disk.
+  const before = { ...(work.synced === undefined ? allFiles(work) : work.files), ...overwritten }
+  return { ...addVersions(replaced, [{ files: before, editedAt: work.editedAt }]), before }
 }
 
-/** Keeps the current code in the version history if one of its helpers is about to change. */
-export function replaceHelpers(work: Work, helpers: Files | undefined): Work {
-  const current = allFiles(work)
-  const isOverwritten = Object.keys(changedFiles(current, helpers ?? {})).some((path) => path in current)
-  return { ...addVersions(work, isOverwritten ? [{ files: current, editedAt: work.editedAt }] : []), helpers }
+/** Separates a lab's own files from its helpers. */
+export function splitFiles(all: Files, starter: Files): { readonly own: Files; readonly helpers: Files } {
+  const entries = Object.entries(all)
+  return {
+    own: Object.fromEntries(entries.filter(([path]) => path in starter)),
+    helpers: Object.fromEntries(entries.filter(([path]) => !(path in starter))),
+  }
 }
 
 /**
