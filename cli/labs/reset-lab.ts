@@ -10,6 +10,7 @@ import { workFileOf } from '../grading/languages/language.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import { labLanguage } from './languages/lab-language.ts'
 import { resetProject } from './languages/reset-project.ts'
+import { keepLanguage } from './languages/use-language.ts'
 import { ProgressFile } from './progress.ts'
 import { starterText } from '../grading/lab/starter.ts'
 
@@ -20,6 +21,7 @@ export function resetLab({ out }: Context, lab: string): void {
   const language = labLanguage(manifest)
   const files = language === 'ts' ? manifest.files : [workFileOf(manifest, language)]
   const backup = language === 'ts' ? resetScripts(manifest) : resetProject(manifest, language, (own) => backUp(id, own))
+  keepLanguage(manifest, language)
   new ProgressFile().update(id, (before) => ({ ...before, passed: [] }))
   out.line(`Restored the starter files for ${id}: ${files.join(', ')}.`)
   if (existsSync(backup)) out.line(`Your previous files are saved in ${relative(process.cwd(), backup)}.`)

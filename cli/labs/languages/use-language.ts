@@ -31,11 +31,19 @@ export function useLanguage(out: Output, manifest: Manifest, requested?: string)
     out.line(
       `Created a ${languageNames[language]} project in labs/${manifest.id}/${language}. Start with its README.md.`,
     )
-  const dir = foldersOf(manifest.id).work
-  if (chosenLanguage(manifest, dir) !== language) writeAtomically(join(dir, choiceFile), `${language}\n`)
+  if (chosenLanguage(manifest, foldersOf(manifest.id).work) !== language) chooseLanguage(manifest, language)
   if (requested !== undefined) writeAtomically(preferenceFile(), `${language}\n`)
   if (language !== previous) new ProgressFile().update(manifest.id, (before) => ({ ...before, passed: [] }))
   return language
+}
+
+/** Call this after writing a lab's files, because a lab that's back at its starter would take the preferred language. */
+export function keepLanguage(manifest: Manifest, language: Language): void {
+  if (labLanguage(manifest) !== language) chooseLanguage(manifest, language)
+}
+
+function chooseLanguage({ id }: Manifest, language: Language): void {
+  writeAtomically(join(foldersOf(id).work, choiceFile), `${language}\n`)
 }
 
 /** Writes only the files that are missing, and returns whether the starter was one of them. */

@@ -22,6 +22,7 @@ import { saveStarters } from '../../grading/lab/starter.ts'
 import { languageNames } from '../../grading/languages/language.ts'
 import { workspaceRoot } from '../../shared/project.ts'
 import { labLanguage } from '../languages/lab-language.ts'
+import { keepLanguage } from '../languages/use-language.ts'
 import { currentDigest } from '../outdated.ts'
 import { ProgressFile } from '../progress.ts'
 import { backUp } from './back-up.ts'
@@ -143,6 +144,7 @@ function writeFiles(
   saveStarters(manifest)
   if (needsBackup || edits.some(({ isLossy }) => isLossy)) backUp(manifest.id, Object.keys(files))
   for (const { path, bytes } of edits) writeAtomically(path, bytes)
+  keepLanguage(manifest, 'ts')
 }
 
 /** Throws unless the manifest lists the file, and it's really inside the lab's directory. */

@@ -1,5 +1,5 @@
 /** Tests the student's commands on a machine without Rust or Go. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
@@ -75,6 +75,14 @@ test('reset backs up the project’s code, restores its starter, and leaves the 
   await runCli('lab reset gossip')
   expect(namesIn('.peerlab', 'backups', '03-gossip-1', 'go')).toEqual(['gossip.go', 'repair.go'])
   expect([read('go/gossip.go'), read('gossip.ts')]).toEqual([compiledStarter(findManifest('03-gossip'), 'go'), 'mine'])
+})
+
+test('reset keeps a TypeScript lab in TypeScript for a student who prefers Go', async () => {
+  writeFileSync(inLab('gossip.ts'), 'mine')
+  mkdirSync(join(workspace, '.peerlab'), { recursive: true })
+  writeFileSync(join(workspace, '.peerlab', 'language.txt'), 'go\n')
+  await runCli('lab reset gossip')
+  expect(read('language.txt')).toBe('ts\n')
 })
 
 test.each([

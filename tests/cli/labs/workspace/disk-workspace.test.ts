@@ -145,6 +145,15 @@ test('leaves a lab alone once the student switches to Rust', async () => {
   expect(await disk.write(change)).toEqual({ kind: 'outdated' })
 })
 
+test('a reset keeps the lab in TypeScript for a student who prefers Go, so that Undo reaches the disk', async () => {
+  const starter = readFileSync(path, 'utf8')
+  await disk.write(await prepareWrite())
+  writeFileSync(join(stateDir, 'language.txt'), 'go\n')
+  await disk.write(await prepareWrite({ files: { 'gossip.ts': starter } }))
+  await disk.write(await prepareWrite({ files: { 'gossip.ts': 'undone\n' } }))
+  expect(readFileSync(path, 'utf8')).toBe('undone\n')
+})
+
 test('replaces a file without a revision only if it exists and has one of the expected texts', async () => {
   const replace = (name: string, ...expected: string[]) => {
     const expectedHashes = expected.map((text) => hashFile(name, text))
