@@ -12,7 +12,8 @@ import { labCodePath, labEntry, progressEntry } from '../protocol/messages.ts'
 import type { Room } from '../session/room.ts'
 import { FileChangeDetector } from './saved-files.ts'
 
-const pollIntervalMs = 300
+/** The pause between two polls, which leaves time for other work however slow the disk is. */
+const pollPauseMs = 300
 
 /** Polls the lab files and the progress file, and publishes any changes. Returns a function that stops polling. */
 export function watchWorkspace(workspace: string, room: Room): () => void {
@@ -39,9 +40,13 @@ export function watchWorkspace(workspace: string, room: Room): () => void {
       if (lab !== undefined) room.publishEntry(labEditedEntry(lab), isLabEdited(workspace, lab) || null)
     }
   })
-  poll()
-  const timer = setInterval(poll, pollIntervalMs).unref()
-  return () => clearInterval(timer)
+  let timer: NodeJS.Timeout
+  function pollAndPause(): void {
+    poll()
+    timer = setTimeout(pollAndPause, pollPauseMs).unref()
+  }
+  pollAndPause()
+  return () => clearTimeout(timer)
 }
 
 /** Serves a lab's current file, bundled. Returns false if the request isn't for one. */

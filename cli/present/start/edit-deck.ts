@@ -9,7 +9,7 @@ import { assembleCourse, writeFiles } from '../course-tree/course-tree.ts'
 import type { Deck } from './decks.ts'
 import { serveDeck } from './serve-deck.ts'
 
-const pollIntervalMs = 400
+const pollPauseMs = 400
 
 /** `peerlab start --edit`: serves a deck with Slidev's development server, which reloads it on every save. */
 export async function editDeck(
@@ -37,11 +37,12 @@ export async function editDeck(
     }
     if (problems !== reported && problems !== '') context.err.line(problems)
     reported = problems
+    timer.refresh()
   }
-  const timer = setInterval(copyChanges, pollIntervalMs)
+  const timer = setTimeout(copyChanges, pollPauseMs)
   try {
     await serveDeck(context, { path }, port, onReady)
   } finally {
-    clearInterval(timer)
+    clearTimeout(timer)
   }
 }

@@ -41,7 +41,7 @@ test('persists the presenter token whether or not the workspace’s state direct
 })
 
 test('the file watcher publishes changes to lab code and progress files, and ignores other files and saves that change nothing', () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   onTestFinished(() => void vi.useRealTimers())
   const labs = ['one', 'two'].map((lab) => join(folder, 'labs', lab))
   for (const lab of [...labs, join(folder, '.peerlab')]) mkdirSync(lab, { recursive: true })
@@ -72,6 +72,20 @@ test('the file watcher publishes changes to lab code and progress files, and ign
   expect(room.get(progressEntry)).toEqual({ isReadable: false, labs: {} })
   stopWatching()
   expect(writeAndPoll('labs/two/a.ts', '1')).toEqual([])
+})
+
+test('the file watcher pauses for 300 ms after a poll, however long the poll took', () => {
+  vi.useFakeTimers({ now: 0 })
+  onTestFinished(() => void vi.useRealTimers())
+  const startTimes = []
+  const slowDisk = vi.spyOn(FileChangeDetector.prototype, 'fingerprint').mockImplementation(() => {
+    if (startTimes.push(Date.now()) <= 3) vi.advanceTimersByTime(1000)
+    return ''
+  })
+  onTestFinished(() => slowDisk.mockRestore())
+  onTestFinished(watchWorkspace(folder, new Room(() => true)))
+  vi.advanceTimersToNextTimer().advanceTimersToNextTimer()
+  expect(startTimes).toEqual([0, 1300, 2600])
 })
 
 test('accepts a presenter cookie only on the port that it was issued for', () => {
