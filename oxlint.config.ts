@@ -208,6 +208,15 @@ export default defineConfig({
       rules: { 'no-restricted-imports': ['error', { patterns: [noOwnTempDir] }] },
     },
     {
+      files: ['tests/**'],
+      excludeFiles: [
+        '**/*.{slow,sampled,release}.*',
+        'tests/{e2e,languages}/**',
+        'tests/cli/class/platforms/platforms.ts',
+      ],
+      rules: { 'peerlab/no-symlinks-on-windows': 'error' },
+    },
+    {
       files: ['tests/**/*.test.ts'],
       excludeFiles: ['**/*.{dom,isolated}.test.ts'],
       rules: banned({ rules: {}, syntax: [noModuleReset] }),

@@ -2,6 +2,7 @@
 import { browserSupport } from './browser-support.ts'
 import { importDirection } from './import-direction.ts'
 import { mainEntry } from './main-entry.ts'
+import { noSymlinksOnWindows } from './no-symlinks-on-windows.ts'
 import { plainStatements } from './plain-statements.ts'
 import type { Node, Rule, Syntax } from './rule.ts'
 
@@ -28,6 +29,7 @@ export default {
     'import-direction': importDirection,
     'main-entry': mainEntry,
     'no-restricted-syntax': noRestrictedSyntax,
+    'no-symlinks-on-windows': noSymlinksOnWindows,
     'plain-statements': plainStatements,
   },
 }

@@ -50,15 +50,18 @@ test.each([
   expect(findOutdated(lab, passes, () => digest)?.reason).toBe(reason)
 })
 
-test("helpers never include a file outside the lab's directory", () => {
+test.skipIf(process.platform === 'win32')("helpers never include a file outside the lab's directory", () => {
   const main = "import '../secret.ts'\nimport './link.ts'\nimport './b.ts'"
   const root = directoryWith({ 'secret.ts': 'secret', 'lab/a.ts': main, 'lab/b.ts': 'mine' })
   symlinkSync(join(root, 'secret.ts'), join(root, 'lab', 'link.ts'))
   expect(readHelpers(join(root, 'lab'), lab)).toEqual({ 'b.ts': 'mine' })
 })
 
-test("a linked helper's imports resolve from where the link points, as in the bundler", () => {
-  const dir = directoryWith({ 'a.ts': "import './b.ts'", 'lib/b.ts': "import './c.ts'", 'lib/c.ts': 'needed' })
-  symlinkSync(join(dir, 'lib', 'b.ts'), join(dir, 'b.ts'))
-  expect(Object.keys(readHelpers(dir, lab))).toEqual(['b.ts', 'lib/c.ts'])
-})
+test.skipIf(process.platform === 'win32')(
+  "a linked helper's imports resolve from where the link points, as in the bundler",
+  () => {
+    const dir = directoryWith({ 'a.ts': "import './b.ts'", 'lib/b.ts': "import './c.ts'", 'lib/c.ts': 'needed' })
+    symlinkSync(join(dir, 'lib', 'b.ts'), join(dir, 'b.ts'))
+    expect(Object.keys(readHelpers(dir, lab))).toEqual(['b.ts', 'lib/c.ts'])
+  },
+)

@@ -281,6 +281,15 @@ describe('global rules', () => {
   })
 })
 
+it.each([
+  ["test('a', () => symlinkSync('a', 'b'))", 1],
+  ["test.skipIf(isRoot)('a', () => fs.symlink('a', 'b', 'dir'))", 1],
+  ["test('a', () => symlinkSync('a', 'b', 'junction'))", 0],
+  ["test.skipIf(process.platform === 'win32').each([1])('a', () => symlinkSync('a', 'b'))", 0],
+])('in a quick test, %s has %d links that Windows refuses', async (code, count) => {
+  expect(await lint('tests/x.test.ts', code)).toHaveLength(count)
+})
+
 describe('browser support', () => {
   it.each([
     'Map.groupBy([], String)',
