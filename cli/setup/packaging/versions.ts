@@ -9,6 +9,9 @@ const packageDirs = ['.', ...project.workspaces, 'slides/theme', 'apps/embed/add
 const ownVersion = /(?<=^ {2}"version": ")[^"]+/
 const requiredVersion = /(?<="@peerlab\/[\w-]+": ")[^"]+/
 const lockedVersion = /(?<="name": "(?:peerlab|@peerlab\/[\w-]+)",\s+"version": ")[^"]+/
+const tarballVersion = /(?<=\bpeerlab-)\d[\w.-]*(?=\.tgz)/g
+
+const docsWithTarball = ['install.md', 'module-tutorial.md', 'writing-modules.md']
 
 /**
  * Each file that has the version, with a pattern that matches every copy in it. We edit the lock file ourselves, because
@@ -18,6 +21,7 @@ export const versionPatterns: ReadonlyMap<string, RegExp> = new Map([
   ...packageDirs.map((dir) => [join(dir, 'package.json'), anyOf(ownVersion, requiredVersion)] as const),
   ['package-lock.json', anyOf(ownVersion, requiredVersion, lockedVersion)],
   [join('engine', 'core', 'version.ts'), /(?<=engineVersion = ')[^']+/g],
+  ...docsWithTarball.map((name) => [join('docs', name), tarballVersion] as const),
 ])
 
 /** Reads a version, or a tag such as `v1.2.3`. Build metadata isn't allowed, because npm discards it. */

@@ -1,4 +1,4 @@
-import { cpSync, readFileSync } from 'node:fs'
+import { cpSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 import { findDependencyProblem } from '../../../../cli/labs/course/check-dependencies.ts'
@@ -66,6 +66,14 @@ describe('the release version', () => {
     expect(read(dir, 'package-lock.json')).toEqual(lock)
     expect(read(dir, 'package.json')).toEqual(raise(read(projectRoot, 'package.json')))
     expect(readFileSync(join(dir, 'engine/core/version.ts'), 'utf8')).toContain(`engineVersion = '${next}'`)
+  })
+
+  test('a new version leaves no old tarball in the manual', () => {
+    const dir = copyWithNextVersion()
+    const read = (path: string) => readFileSync(join(versionPatterns.has(path) ? dir : projectRoot, path), 'utf8')
+    const pages = globSync(['README.md', 'docs/**/*.md'], { cwd: projectRoot })
+    const tarballs = pages.flatMap((path) => read(path).match(/peerlab-\d\S*\.tgz/g) ?? [])
+    expect(new Set(tarballs)).toEqual(new Set([`peerlab-${next}.tgz`]))
   })
 
   test.each(['slides/theme/package.json', 'package-lock.json', 'engine/core/version.ts'])(
