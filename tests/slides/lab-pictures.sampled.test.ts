@@ -119,6 +119,10 @@ test('04-partitions/laws shows a conflict that fails when merge treats a tombsto
   expect((await draw('04-partitions', 'laws', 'solutions', { merge })).caption).toContain('3 of 4 conflicts')
 })
 
+test("05-eclipse/test draws the botnet's evictions in the attacker's color, and never the honest peers", async () => {
+  expect((await draw('05-eclipse', 'test', 'labs')).faults).toEqual(['forces 11 evictions', '11 evicted'])
+})
+
 test("08-dos/answer doesn't queue the requests that the starter ignores", async () => {
   expect((await draw('08-dos', 'answer', 'labs')).firstNode.queue).toEqual([])
 })

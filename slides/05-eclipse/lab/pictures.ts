@@ -13,6 +13,7 @@ import {
 import { pictureOf, victimAt, type Victim } from '../views/victim.ts'
 
 const triedPerGroup = 4
+const attackMs = 15_000
 const restartMs = 70_000
 
 const triedAt = ({ recording }: PictureRun, time: number): NonNullable<Victim['tried']> =>
@@ -32,6 +33,13 @@ function unmoved(run: PictureRun): number {
   return tried(run).filter(({ bucket, endpoint }) => before.has(`${bucket} ${endpoint}`)).length
 }
 
+/** Counts the honest addresses that were in tried when the attack began, and are gone now. */
+function evicted(run: PictureRun): number {
+  const kept = new Set(tried(run).map(({ endpoint }) => endpoint))
+  const before = triedAt(run, attackMs).filter(({ is }) => is === 'honest')
+  return new Set(before.map(({ endpoint }) => endpoint).filter((endpoint) => !kept.has(endpoint))).size
+}
+
 const describeOutcome = (run: PictureRun): string =>
   captured(run) < peers(run).length ? '[still has an honest peer](good)' : '[has no honest peer](bad)'
 
@@ -48,7 +56,7 @@ export const pictures: LabPictures = {
       size: 60,
       honest: 12,
       perGroup: 6,
-      start: 15_000,
+      start: attackMs,
       gather: 30_000,
       round: 60_000,
       trash: 0,
@@ -58,11 +66,8 @@ export const pictures: LabPictures = {
     },
     maxEvents: 30_000,
     view: 'truth',
-    values: { hostile, honest, repeats, captured, unmoved, heard },
-    goals: {
-      honest: atLeast(1),
-      repeats: exactly(0),
-    },
+    values: { hostile, honest, repeats, captured, unmoved, evicted, heard },
+    goals: { repeats: exactly(0) },
     caption: (run) =>
       `After a restart, the attacker holds {captured} of ${peers(run).length} outbound connections, so the node ${describeOutcome(run)}.`,
     columns: [hostileColumn, { value: 'captured', label: 'connections captured', tone: 'special', max: 8 }],
@@ -106,10 +111,11 @@ export const pictures: LabPictures = {
         columns: [honestColumn, { value: 'heard', label: 'in heard' }],
       },
       test: {
-        goals: { honest: atLeast(6) },
+        goals: { evicted: atMost(4) },
         parameters: { ...botnet, ...beforeRestart, size: 100 },
-        caption: (run) => `A botnet competes for the slots in tried, and [honest peers keep ${honest(run)}](honest).`,
-        columns: [honestColumn, hostileColumn],
+        caption: (run) =>
+          `A botnet [forces ${plural(evicted(run), 'eviction')}](evicted) from tried, and [honest peers keep ${plural(honest(run), 'slot')}](good).`,
+        columns: [honestColumn, { value: 'evicted', label: 'evictions by the botnet' }],
       },
       botnet: { parameters: botnet },
       price: { parameters: botnet },
