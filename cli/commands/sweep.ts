@@ -56,8 +56,8 @@ export function sweepCommand(context: Context): Command {
       examples: {
         'Try six fanouts with 50 seeds each':
           'npx peerlab sweep gossip --set fanout=1..6 --seeds 1..50 --out sweep.jsonl',
-        'Run the second of five shards of a larger sweep':
-          'npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200 --shard 2/5 --out shard-2.jsonl',
+        'Run the second of two shards of a larger sweep':
+          'npx peerlab sweep gossip --set fanout=1..6 --set loss=0..0.3:0.1 --seeds 1..200 --shard 2/2 --out shard-2.jsonl',
         'Summarize the results': 'npx peerlab sweep merge sweep.jsonl',
       },
     })
