@@ -12,11 +12,12 @@ import { hasPresenterToken, renewPresenterToken, presenterCookie } from './http/
 import { addressEntry, packageEntry, roomPath } from './protocol/messages.ts'
 import { isLocalRequest } from './http/loopback-address.ts'
 import { slidesVersionName } from './protocol/presentation.ts'
-import { isSameOrigin, refuseUpgrade, Room } from './session/room.ts'
+import { Room } from './session/room.ts'
 import { RejectedRequestError } from './http/parse-request.ts'
 import { createRouter, sendText } from './http/router.ts'
 import { routes } from './http/routes.ts'
-import { audienceOrigin, needsPublicUrl } from './http/sharing.ts'
+import { isNavigation, isolatePage, isSameOrigin, refuseUpgrade } from './http/same-origin.ts'
+import { audienceOrigin, needsPublicUrl, notSharedRefusal } from './http/sharing.ts'
 import { Site } from './http/site.ts'
 import { Store } from './session/store.ts'
 import { watchWorkspace } from './labs/workspace.ts'
@@ -129,6 +130,7 @@ export class StageServer {
   /** A shared session requires the presenter token. Otherwise, only this computer's own browsers can present. */
   #isPresenter(request: IncomingMessage): boolean {
     const { shared } = this.#options
+    if (!isSameOrigin(request, shared?.publicOrigin) && !isNavigation(request)) return false
     return shared === undefined ? isLocalRequest(request) : hasPresenterToken(request, shared.key)
   }
 
@@ -136,14 +138,18 @@ export class StageServer {
   async #handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
     if (request.url === roomPath) return
     const { network } = this.#session!
-    const isNode = request.url === networkPath && isSameOrigin(request, this.#options.shared?.publicOrigin)
-    if (isNode && network !== undefined) await network.upgrade(request, socket, head)
-    else refuseUpgrade(socket)
+    const { shared } = this.#options
+    if (!isSameOrigin(request, shared?.publicOrigin)) return refuseUpgrade(socket)
+    if (shared === undefined && !isLocalRequest(request)) return refuseUpgrade(socket, notSharedRefusal)
+    if (request.url !== networkPath || network === undefined)
+      return refuseUpgrade(socket, "There's no WebSocket at this path.")
+    await network.upgrade(request, socket, head)
   }
 
   async #handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     // If a file disappears while it's being streamed, abort only that response.
     response.on('pipe', (file) => file.once('error', () => response.destroy()))
+    isolatePage(response)
     const url = parseTarget(request.url ?? '/')
     if (url === undefined) {
       response.writeHead(400).end()

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { RejectedRequestError } from './parse-request.ts'
+import { otherSiteRefusal } from './same-origin.ts'
 
 /**
  * A route's access rule. `same-origin` rejects requests from other sites, and `presenter` additionally requires the
@@ -24,10 +25,7 @@ export interface Route<Context> {
   /** `*` matches any text, and `:number` matches digits. */
   readonly path: string
   readonly access: Access
-  /**
-   * The text of the 403 response. If it's omitted, an unauthorized client gets a 404 and can't tell that the route
-   * exists.
-   */
+  /** The text of the 403 response. If it's omitted, an unauthorized client gets a 404 with a general reason. */
   readonly refusal?: string
   /** May throw {@link RejectedRequestError}, which becomes a 409 response. */
   readonly handle: (exchange: Exchange, context: Context) => unknown
@@ -54,8 +52,10 @@ export function createRouter<Context>(
       response.writeHead(405).end()
       return
     }
-    if (!isAllowed(route.access, exchange))
-      return route.refusal === undefined ? sendNotFound(response) : sendText(response, 403, route.refusal)
+    if (!isAllowed(route.access, exchange)) {
+      if (route.refusal !== undefined) return sendText(response, 403, route.refusal)
+      return sendText(response, 404, exchange.isSameOrigin ? 'Only the presenter can read this.' : otherSiteRefusal)
+    }
     try {
       await route.handle(exchange, context)
     } catch (error) {

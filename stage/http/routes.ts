@@ -20,7 +20,8 @@ import { planFilesPath, presentationPath, privateRunHeader } from '../protocol/p
 import { serveRecording } from './recorded.ts'
 import { sendJson, sendNotFound, sendText, type Access, type Exchange, type Route } from './router.ts'
 import { parseJsonBody, readBody, RejectedRequestError } from './parse-request.ts'
-import { audienceOrigin } from './sharing.ts'
+import { otherSiteRefusal } from './same-origin.ts'
+import { audienceOrigin, notSharedRefusal } from './sharing.ts'
 import { lazyApps, pathOf, type Site } from './site.ts'
 import type { App, StageOptions } from '../stage-options.ts'
 import { requestedLab, sendLabCode } from '../labs/workspace.ts'
@@ -84,9 +85,7 @@ export const routes: readonly StageRoute[] = [
 
   // Phones
   get(paths.participantPath, 'anyone', (exchange, { audience }) => audience.sendParticipant(exchange)),
-  post(paths.participantPath, 'same-origin', "Cross-origin requests aren't allowed.", (exchange, { audience }) =>
-    audience.receive(exchange),
-  ),
+  post(paths.participantPath, 'same-origin', otherSiteRefusal, (exchange, { audience }) => audience.receive(exchange)),
   get(paths.summaryPath, 'anyone', (exchange, { audience, options, handout }) =>
     audience.sendSummary(exchange, options.siteUrl, handout),
   ),
@@ -96,11 +95,11 @@ export const routes: readonly StageRoute[] = [
   ...workspaceRoutes,
   get(paths.labQrCodePath('*'), 'anyone', sendLabQrCode),
   get(`/${paths.progressPath}`, 'anyone', sendLabProgress),
-  post(`/${paths.progressPath}`, 'same-origin', "Cross-origin requests aren't allowed.", receiveLabProgress),
+  post(`/${paths.progressPath}`, 'same-origin', otherSiteRefusal, receiveLabProgress),
   get(`/${paths.labCodePath('*')}`, 'anyone', sendCodeToRun),
   get(`/${paths.arenaPath('*')}`, 'anyone', (exchange, { labs }) => labs.arena.sendStandings(exchange)),
   get(paths.labWorkPath, 'same-origin', sendIsShared),
-  post(paths.labWorkPath, 'same-origin', "Cross-origin requests aren't allowed.", receiveLabWork),
+  post(paths.labWorkPath, 'same-origin', otherSiteRefusal, receiveLabWork),
   post(labBoardPath, 'presenter', 'Only the presenter can use the lab board.', runBoardCommand),
 ]
 
@@ -108,7 +107,12 @@ function get(path: string, access: Access, handle: Handler): StageRoute {
   return { method: 'GET', path, access, handle }
 }
 
-function post(path: string, access: Access, refusal: string, handle: Handler): StageRoute {
+/** Without an audience, only this computer can post. Any other client is a proxy, or a site that uses DNS rebinding. */
+function post(path: string, access: Access, refusal: string, receive: Handler): StageRoute {
+  const handle: Handler = (exchange, stage) => {
+    if (stage.options.shared === undefined && !exchange.isPresenter) throw new RejectedRequestError(notSharedRefusal)
+    return receive(exchange, stage)
+  }
   return { method: 'POST', path, access, refusal, handle }
 }
 
@@ -192,7 +196,9 @@ async function receiveLabProgress(exchange: Exchange, { options }: Stage): Promi
 
 /** A volunteer's selected code comes first. The starter code is for when there's nothing else. */
 async function sendCodeToRun(exchange: Exchange, { options, labs }: Stage): Promise<void> {
-  const { request, response, isPresenter } = exchange
+  const { request, response } = exchange
+  // The presenter's request publishes their file, so a link from another site doesn't count as one.
+  const isPresenter = exchange.isPresenter && exchange.isSameOrigin
   const lab = requestedLab(options.workspace, request)
   // Without an audience, any other client is a proxy, or a website that has pointed its domain at this machine.
   if (lab === undefined || (!isPresenter && options.shared === undefined))
@@ -224,10 +230,7 @@ function sendIsShared({ response }: Exchange, { options }: Stage): void {
 
 async function receiveLabWork({ request, response }: Exchange, { options, labs }: Stage): Promise<void> {
   const work = parseJsonBody(labWorkSchema, await readBody(request, maxLabBodyChars))
-  if (options.shared === undefined && work.simulated === undefined)
-    throw new RejectedRequestError(
-      "This presentation isn't shared.\nAsk the presenter to run: npx peerlab start --share",
-    )
+  if (options.shared === undefined && work.simulated === undefined) throw new RejectedRequestError(notSharedRefusal)
   sendJson(response, await labs.receive(work))
 }
 

@@ -10,6 +10,8 @@ export interface SharingOptions {
   readonly publicOrigin?: string | undefined
 }
 
+export const notSharedRefusal = "This presentation isn't shared.\nAsk the presenter to run: npx peerlab start --share"
+
 /** Returns the origin that the audience connects to, or undefined if the session is unshared or has no network. */
 export function audienceOrigin(shared: SharingOptions | undefined, port: number): string | undefined {
   if (shared?.publicOrigin !== undefined) return shared.publicOrigin

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import type { ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import sirv from 'sirv'
 import { html } from '../../shared/html.ts'
@@ -19,6 +20,9 @@ import type { App, Presented, StageOptions } from '../stage-options.ts'
 
 /** Apps that are built when they're first requested. Each is served at `/<name>/`. */
 export const lazyApps = ['practice', 'embed', 'read'] as const
+
+/** Other sites may frame these apps' static files, as on a published site, because they can't present or edit labs. */
+const embeddableApps: readonly App[] = ['practice', 'embed', 'read']
 
 type FileServer = ReturnType<typeof sirv>
 
@@ -68,13 +72,13 @@ export class Site {
     const built = await this.#pageOf('practice', exchange)
     if (built === undefined) return
     const page = built.replace('<head>', () => `<head>${metaTag('name', workspaceIdName, workspaceId)}`)
-    const headers = { 'cache-control': 'no-store', 'content-security-policy': "frame-ancestors 'self'" }
-    response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', ...headers }).end(page)
+    response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }).end(page)
   }
 
   /** Sends a practice page that explains why it can't edit the workspace. A browser IDE may show it in a frame. */
   async sendRemotePage(exchange: Exchange): Promise<void> {
     const { response } = exchange
+    allowFraming(response)
     const built = await this.#pageOf('practice', exchange)
     if (built === undefined) return
     const page = built.replace('<head>', () => `<head>${metaTag('name', remotePageName, '')}`)
@@ -86,7 +90,10 @@ export class Site {
     const file = this.#presented().page?.files.get(pathname.slice(`/${planFilesPath}`.length))
     if (file === undefined) return sendNotFound(response)
     // The sandbox keeps an SVG file from running scripts if it's opened as a page. It would also block a download.
-    if (file.type.startsWith('image/')) response.setHeader('content-security-policy', 'sandbox')
+    if (file.type.startsWith('image/')) {
+      response.setHeader('content-security-policy', 'sandbox')
+      response.removeHeader('cross-origin-opener-policy') // Browsers don't open a sandboxed page that has one.
+    }
     const headers = { 'cache-control': 'max-age=31536000, immutable', 'x-content-type-options': 'nosniff' }
     response.writeHead(200, { 'content-type': file.type, ...headers }).end(file.bytes)
   }
@@ -101,6 +108,7 @@ export class Site {
     // No file name contains a percent sign, so such a request could only be a percent-encoded form of a presenter-only
     // path.
     if (pathname.includes('%')) return sendNotFound(response)
+    if (embeddableApps.includes(app)) allowFraming(response)
     const directory = await this.#directoryOf(app, exchange)
     if (directory === undefined) return
     if (app === 'phone') setParticipantCookie(request, response)
@@ -135,6 +143,10 @@ export class Site {
 export function pathOf(app: App): string {
   if (app === 'decks') return '/'
   return app === 'stills' ? `/${localStillsPath}` : `/${app}/`
+}
+
+function allowFraming(response: ServerResponse): void {
+  response.removeHeader('content-security-policy')
 }
 
 function metaTag(attribute: 'name' | 'property', key: string, content: string): string {

@@ -4,6 +4,7 @@ import * as v from 'valibot'
 import { WebSocketServer, type WebSocket } from 'ws'
 import { contain } from '../../shared/contain.ts'
 import { hasPresenterCookie } from '../http/presenter-token.ts'
+import { isSameOrigin, refuseUpgrade } from '../http/same-origin.ts'
 import {
   heartbeatIntervalMs,
   isPresenterOnly,
@@ -16,6 +17,8 @@ import {
 } from '../protocol/messages.ts'
 import { Store } from './store.ts'
 import { isValidEntry } from '../protocol/valid-entry.ts'
+
+export { isSameOrigin, refuseUpgrade } from '../http/same-origin.ts'
 
 /**
  * This payload limit only bounds memory use. A smaller entry can still be too large, but validation rejects it and
@@ -249,16 +252,6 @@ export class Room {
       else window.send(text)
     }
   }
-}
-
-/** Rejects a WebSocket upgrade with a 403. */
-export function refuseUpgrade(socket: Duplex): void {
-  socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n')
-}
-
-/** @param publicOrigin an origin that also counts as ours, because a tunnel may replace the Host header */
-export function isSameOrigin({ headers: { origin, host } }: IncomingMessage, publicOrigin?: string): boolean {
-  return origin === undefined || origin === publicOrigin || (URL.canParse(origin) && new URL(origin).host === host)
 }
 
 /** A beat isn't paused, because the next presenter window to show it plays it to its end. */

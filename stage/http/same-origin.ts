@@ -1,0 +1,37 @@
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Duplex } from 'node:stream'
+import { isLoopbackAddress } from './loopback-address.ts'
+
+export const otherSiteRefusal = "Cross-origin requests aren't allowed."
+
+/**
+ * Returns false if a page from another origin sent the request. A script tag, an image, or a link sends no Origin
+ * header, so we then check Sec-Fetch-Site. Clients other than browsers send neither.
+ *
+ * @param publicOrigin an origin that also counts as ours, because a tunnel may replace the Host header
+ */
+export function isSameOrigin({ headers }: IncomingMessage, publicOrigin?: string): boolean {
+  const { origin, host, 'sec-fetch-site': site = 'none' } = headers
+  if (origin === undefined) return site === 'same-origin' || site === 'none'
+  return origin === publicOrigin || (URL.canParse(origin) && new URL(origin).host === host)
+}
+
+/** Whether a browser is opening the URL as a page, which the site that linked to it can't read. */
+export function isNavigation({ method, headers }: IncomingMessage): boolean {
+  return method === 'GET' && headers['sec-fetch-mode'] === 'navigate'
+}
+
+/** Keeps other sites from framing a page, and from changing its URL (and thus the slide) through a window handle. */
+export function isolatePage(response: ServerResponse): void {
+  response.setHeader('content-security-policy', "frame-ancestors 'self'")
+  // Over plain HTTP on a network, browsers ignore this header and log an error. They send no Sec-Fetch-Site there either.
+  const { socket, headers } = response.req
+  if (isLoopbackAddress(socket.remoteAddress) || 'sec-fetch-site' in headers)
+    response.setHeader('cross-origin-opener-policy', 'same-origin')
+}
+
+/** Rejects a WebSocket upgrade with a 403. */
+export function refuseUpgrade(socket: Duplex, reason = otherSiteRefusal): void {
+  socket.on('error', () => socket.destroy())
+  socket.end(`HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Type: text/plain; charset=utf-8\r\n\r\n${reason}`)
+}
