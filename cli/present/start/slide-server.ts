@@ -44,7 +44,7 @@ export class SlideServer {
   constructor(deck: string, port: number, options: SlideServerOptions = {}) {
     const { program = slidevPath(), survivesErrors = false, bundleFile } = options
     this.url = `http://localhost:${port}/`
-    const preloads = [new URL('./end-with-parent.ts', import.meta.url)]
+    const preloads = [new URL('./end-with-parent.ts', import.meta.url), new URL('./guard-slidev.ts', import.meta.url)]
     if (survivesErrors) preloads.push(new URL('./keep-serving.ts', import.meta.url))
     const args = [
       ...preloads.flatMap(({ href }) => ['--import', href]),

@@ -20,7 +20,7 @@ export function stagePlugin(workspace: string) {
     name: 'peerlab:stage',
     configureServer({ httpServer, middlewares }: DevServer): void {
       if (httpServer === null) return
-      // Slidev listens only on localhost, so every window can be a presenter.
+      // The dev server's guard admits only this computer's own pages, so every window can be a presenter.
       const room = new Room(() => true)
       const bundleFile = bundleInParent() ?? bundleForSlide
       const record = recordingMaker()
