@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
-import { isLoopbackAddress } from './loopback-address.ts'
+import { isLocalRequest } from './loopback-address.ts'
 
 export const otherSiteRefusal = "Cross-origin requests aren't allowed."
 
@@ -24,14 +24,18 @@ export function isNavigation({ method, headers }: IncomingMessage): boolean {
 /** Keeps other sites from framing a page, and from changing its URL (and thus the slide) through a window handle. */
 export function isolatePage(response: ServerResponse): void {
   response.setHeader('content-security-policy', "frame-ancestors 'self'")
-  // Over plain HTTP on a network, browsers ignore this header and log an error. They send no Sec-Fetch-Site there either.
-  const { socket, headers } = response.req
-  if (isLoopbackAddress(socket.remoteAddress) || 'sec-fetch-site' in headers)
-    response.setHeader('cross-origin-opener-policy', 'same-origin')
+  // Over plain HTTP on a network, browsers ignore this header and log an error.
+  if (isSecureContext(response.req)) response.setHeader('cross-origin-opener-policy', 'same-origin')
 }
 
 /** Rejects a WebSocket upgrade with a 403. */
 export function refuseUpgrade(socket: Duplex, reason = otherSiteRefusal): void {
   socket.on('error', () => socket.destroy())
   socket.end(`HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Type: text/plain; charset=utf-8\r\n\r\n${reason}`)
+}
+
+/** Whether the browser uses localhost or HTTPS. Only then does it send Sec-Fetch-Site, unless it's too old to. */
+function isSecureContext(request: IncomingMessage): boolean {
+  const { headers } = request
+  return isLocalRequest(request) || 'sec-fetch-site' in headers || headers['x-forwarded-proto'] === 'https'
 }

@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { get } from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { networkPath } from '../../network/wire/link.ts'
 import { notSharedRefusal } from '../../stage/http/sharing.ts'
@@ -25,6 +27,15 @@ test.each([
   const { headers } = await fetch(room.url + path)
   expect(headers.get('content-security-policy')).toBe(contentPolicy)
   expect(headers.get('cross-origin-opener-policy')).toBe(openerPolicy)
+})
+
+test.each([
+  [{ host: '192.0.2.1:3030' }, undefined],
+  [{ host: 'talk.example', 'sec-fetch-site': 'none' }, 'same-origin'],
+  [{ host: 'talk.example', 'x-forwarded-proto': 'https' }, 'same-origin'],
+])('sends an opener policy only where a browser accepts it: %j', async (headers, openerPolicy) => {
+  const [response] = await once(get(room.url, { headers }), 'response')
+  expect(response.resume().headers['cross-origin-opener-policy']).toBe(openerPolicy)
 })
 
 test("another site's link opens the presenter's page, but its script tag gets no notes", async () => {
