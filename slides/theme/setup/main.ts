@@ -25,6 +25,8 @@ import { viewsKey } from '../../../ui/views/views-key.ts'
 import { lazyViewsOf, loadViews } from '../../lazy-views.ts'
 
 export default defineAppSetup(async ({ app, router }) => {
+  // Over plain HTTP, browsers ignore the server's opener policy, so the site that opened this window could navigate it.
+  if (isServed) window.opener = null
   app.provide(hostKey, slidevHost).provide(viewsKey, lazyViewsOf)
   const opened = router.resolve(router.options.history.location)
   if (needsOtherSession(opened)) await switchSession(opened)

@@ -60,6 +60,7 @@ async function startDecks({
   location.href = href
   document.head.innerHTML = head
   vi.stubGlobal('requestAnimationFrame', (callback: () => void) => callback())
+  vi.stubGlobal('opener', {})
   vi.stubGlobal('viteHot', isAuthor ? {} : undefined)
   const observe = vi.spyOn(MutationObserver.prototype, 'observe')
   onTestFinished(() => observe.mock.contexts.forEach((observer) => observer.disconnect()))
@@ -96,6 +97,11 @@ test.each([
   const { done, count } = await startDecks(options)
   expect(done).toEqual(['notes', 'keyboard', ...steps])
   expect(count).toEqual(slides)
+})
+
+test('a live session disowns the window that opened it, which could otherwise change the slide', async () => {
+  await startDecks({})
+  expect(window.opener).toBeNull()
 })
 
 test("a plan's notes replace the deck's, and lose the sentences about skipped slides", async () => {
