@@ -62,6 +62,7 @@ export async function readDownload(path: string, options: DownloadOptions): Prom
       download: path,
       returnTo,
       upload: hashUpload(own),
+      unrepaired: Object.fromEntries(own.flatMap(({ unrepaired = {} }) => Object.entries(unrepaired))),
       platformId: submittedAt ?? canvasFileId(paths),
       copiedAt: Math.max(0, ...own.flatMap(({ writtenAt }) => writtenAt ?? []).map(Date.parse)),
       owners: roster?.students.filter(({ id }) => byName?.owners.get(name)?.includes(id)).map(toOwner) ?? [],

@@ -1,6 +1,6 @@
 /** Adds a run's uploads to the stored ones. It can change an upload's time, but it never removes one. */
 import type { Student } from '../roster/student.ts'
-import type { LabSubmission, SubmissionTime } from '../submissions/lab-submission.ts'
+import { contentHash, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
 import {
   formerTimes,
   hasGivenTime,
@@ -45,6 +45,10 @@ export function recordUploads(
     const known = record ?? uploads.findLast((each) => isCopy(each, shown))
     const original = known ?? uploads.findLast((each) => mayBeSameUpload(each, shown))
     let upload = original === undefined ? shown : withHistoryOf(original, shown)
+    // A moved helper may be newer than the upload that we stored without it, so the review list compares their times.
+    const hash = original === undefined ? (shown.unrepaired?.[shown.lab]?.hash ?? '') : ''
+    const former = stored.findLast((old) => [contentHash(old), old.alternatives].flat().includes(hash))?.firstSubmitted
+    if (former?.at) upload = { ...upload, firstSubmitted: { ...timeOf(shown), former, inheritedAt: former.at } }
 
     const isNewTime = known === undefined || !haveSameTime(known, shown)
     const claimsTime = isNewTime && timeOf(shown).from === 'roster'

@@ -17,20 +17,8 @@ export function holdsTimeOf(holder: LabSubmission, upload: LabSubmission): boole
   if (hasGainedId && contentHash(holder) === contentHash(upload)) return false
   // We ask the instructor to repair what we can't read, and another grader may prefer another of the same files.
   const wasUnreadable = holder.missing === 'unclear' || (holder.missing === 'absent' && holder.skipped !== undefined)
-  const isAlternative = holder.alternatives?.includes(contentHash(upload)) === true
-  const isReread = wasUnreadable || isAlternative || isRearranged(holder, upload)
+  const isReread = wasUnreadable || holder.alternatives?.includes(contentHash(upload)) === true
   return isReread ? holder.platformId !== upload.platformId : !mayBeSameUpload(holder, upload)
-}
-
-/** Whether an upload has only code that the holder had, as when we've now found a helper that had moved. */
-function isRearranged(holder: LabSubmission, upload: LabSubmission): boolean {
-  if (upload.files.length === 0 || contentHash(holder) === contentHash(upload)) return false
-  const hasCodeOf = (a: LabSubmission, b: LabSubmission): boolean =>
-    b.files.every(({ text }) => a.files.some((file) => file.text === text))
-  // We didn't store a helper from outside the main file's directory, but listed it as skipped.
-  const mayAddSkipped =
-    holder.skipped !== undefined && Date.parse(upload.writtenAt ?? '') <= (holder.receipt?.readAt ?? 0)
-  return hasCodeOf(holder, upload) || (mayAddSkipped && holder.files.length > 0 && hasCodeOf(upload, holder))
 }
 
 /** Returns a borrowed time. */
@@ -42,10 +30,10 @@ export function withFormerTime(holder: LabSubmission): LabSubmission {
 
 /** Whether an upload's time arrived before its code, so that we took it for the holder's new time. */
 function hasBorrowedTime(holder: LabSubmission, upload: LabSubmission): boolean {
-  const { at, former } = timeOf(holder)
+  const { at, former, isExported, inheritedAt } = timeOf(holder)
   if (at === null || former === undefined || (former.at ?? 0) >= at) return false
-  // The instructor has cleared that time.
-  if (timeOf(holder).isExported && isTyped(former)) return false
+  // The instructor has cleared that time, or `recordUploads` took it from an upload that may have lacked a helper.
+  if ((isExported && isTyped(former)) || former.at === inheritedAt) return false
   // A download from after that time would already have had the new code.
   const { copiedAt = 0 } = holder
   return copiedAt < at || (upload.copiedAt ?? 0) < copiedAt + sittingMs

@@ -60,7 +60,7 @@ export function updateUploads(
     const last = uploads.at(-1)
     const hasRosterRow = last !== undefined && last.download === lastDownload && reread.has(lastDownload)
     if (hasRosterRow) uploads = correctGoneUpload(uploads, owners.rowOf(last))
-    uploads = uploads.map((work) => owners.update(work))
+    uploads = uploads.map((work) => owners.update({ ...work, unrepaired: undefined }))
     uploads = withReceipts(uploads, now)
     uploads = editTimes?.(uploads) ?? uploads
     return withStates(uploads, stateInputs)

@@ -11,7 +11,7 @@ export interface SubmissionTime extends Partial<TimeCell> {
   readonly latest?: number | undefined
   /** The time that this one replaced, which returns if this one is cleared or turns out to be the next upload's. */
   readonly former?: SubmissionTime | undefined
-  /** If this time first came with earlier code, when we gave it to this upload. */
+  /** If this time first came with earlier code, when we gave it to this upload, or that code's time before a repair. */
   readonly inheritedAt?: number
   /** A time in its files that turned out to be a later upload's, or that the instructor overruled. */
   readonly rejectedAt?: number
@@ -97,6 +97,8 @@ export interface LabSubmission {
   readonly receipt?: Receipt | undefined
   /** A short hash of the submission's code for each lab that was read from that download. */
   readonly upload?: { readonly [lab: string]: string }
+  /** For each lab whose helpers we moved: its hash before that, and whether the hash covers them. It's never stored. */
+  readonly unrepaired?: Record<string, { readonly hash: string; readonly hasHelpers: boolean }> | undefined
   /** Set if it comes from the database, because none of the run's downloads has it. */
   readonly isArchived?: true | undefined
   /** Set if we first saw it while its owner was in question, so the next run that reads it records it afresh. */

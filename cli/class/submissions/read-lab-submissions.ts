@@ -36,7 +36,7 @@ export async function readLabSubmissions(
   const allLabs = readManifests()
   const labSubmissions: LabSubmission[] = []
   for (const manifest of manifests) {
-    const work = toStoredWork(await choose(manifest, manifests.length === 1), scan)
+    const work = toStoredWork(manifest.id, await choose(manifest, manifests.length === 1), scan)
     const challengeLab = challengeFor(manifest.id, allLabs)
     const challenge = challengeLab && toStoredChallenge(challengeLab.id, await choose(challengeLab, false))
     labSubmissions.push({ submission: name, lab: manifest.id, ...work, ...(challenge && { challenge }) })
@@ -44,19 +44,23 @@ export async function readLabSubmissions(
   return labSubmissions
 }
 
-function toStoredWork(work: ChosenWork | NoWork, { damagedAt }: Scan): Omit<LabSubmission, 'submission' | 'lab'> {
+function toStoredWork(lab: string, work: ChosenWork | NoWork, scan: Scan): Omit<LabSubmission, 'submission' | 'lab'> {
   if (work.missing !== undefined) {
     // The file date tells us whether a damaged archive is newer than the student's other uploads.
-    const date = damagedAt !== undefined && { writtenAt: new Date(damagedAt).toISOString() }
+    const date = scan.damagedAt !== undefined && { writtenAt: new Date(scan.damagedAt).toISOString() }
     return { files: [], trouble: work.reason, missing: work.missing, ...date, ...skippedIn(work) }
   }
   const { candidate, alternatives, remarks, error } = work
+  const before = alternatives.find(({ main, moved }) => main === candidate.main && moved.size < candidate.moved.size)
+  const hashedPaths = before?.files.map(({ path }) => before.main.folder + path) ?? []
+  const hasHelpers = [...candidate.moved.values()].every(({ path }) => hashedPaths.includes(path))
   return {
     files: candidate.files,
     writtenAt: new Date(candidate.writtenAt).toISOString(),
     ...(remarks.length > 0 && { remarks }),
     ...skippedIn(work),
     ...(alternatives.length > 0 && { alternatives: alternatives.map(contentHash) }),
+    ...(before && { unrepaired: { [lab]: { hash: contentHash(before), hasHelpers } } }),
     ...(error && { undecided: error instanceof CompilerUnavailable ? `${error.message} ${error.fix}` : error.message }),
   }
 }

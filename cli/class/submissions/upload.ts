@@ -1,5 +1,5 @@
 /** An upload is a fact: who submitted which code, when, and under which ID on the platform. */
-import { codeKey, type LabSubmission, type SubmissionTime } from './lab-submission.ts'
+import { codeKey, contentHash, type LabSubmission, type SubmissionTime } from './lab-submission.ts'
 
 /** A time from a roster or a platform, rather than from a file's date. */
 export type GivenTime = SubmissionTime & { readonly at: number }
@@ -13,8 +13,12 @@ export const fileDateToleranceMs = 60_000
 
 /** Whether two of a student's uploads agree in everything but their times, including their code for other labs. */
 export function mayBeSameUpload(stored: LabSubmission, shown: LabSubmission): boolean {
-  const hasSameLabs = Object.entries(stored.upload ?? {}).every(([lab, hash]) => (shown.upload?.[lab] ?? hash) === hash)
-  return hasSameLabs && mayHaveSameId(stored, shown) && codeKey(stored) === codeKey(shown)
+  const changed = Object.entries(stored.upload ?? {}).filter(([lab, hash]) => (shown.upload?.[lab] ?? hash) !== hash)
+  const hasSameLabs = changed.every(([lab, hash]) => shown.unrepaired?.[lab]?.hash.slice(0, 8) === hash)
+  const hasSameId = shown.platformId !== undefined && shown.platformId === stored.platformId
+  const unrepaired = shown.unrepaired?.[stored.lab]
+  const isRepaired = unrepaired?.hash === contentHash(stored) && (unrepaired.hasHelpers || hasSameId)
+  return hasSameLabs && mayHaveSameId(stored, shown) && (isRepaired || codeKey(stored) === codeKey(shown))
 }
 
 function mayHaveSameId(stored: LabSubmission, shown: LabSubmission): boolean {

@@ -58,14 +58,11 @@ export function keywordGrader(before: (submission: string) => void | Promise<voi
       await before(labSubmission.submission)
       graded.push(labSubmission.submission)
       if (signal.aborted) return reportOf(manifest, [])
-      const text = labSubmission.files
-        .filter(({ path }) => path === manifest.files[0])
-        .map((file) => file.text)
-        .join()
+      const { text, loads } = readMainFile(labSubmission, manifest)
       const report = reportOf(
         manifest,
         tasks.map((task) =>
-          labSubmission.trouble === undefined && text.includes(task)
+          labSubmission.trouble === undefined && loads && text.includes(task)
             ? { task, status: 'passed' }
             : { task, status: 'failed', message: `property  ${task} holds\n${text}` },
         ),
@@ -77,6 +74,13 @@ export function keywordGrader(before: (submission: string) => void | Promise<voi
     },
     close: async () => undefined,
   }
+}
+
+/** The fake grader can't load a file that starts with `import './helper.ts'` unless that helper is there. */
+export function readMainFile({ files }, manifest): { text: string; loads: boolean } {
+  const { text = '' } = files.find(({ path }) => path === manifest.files[0]) ?? {}
+  const [, helper] = /^import '\.\/(.*)'/.exec(text) ?? []
+  return { text, loads: helper === undefined || files.some(({ path }) => path === helper) }
 }
 
 /** Reads all files in a directory except the class database, keyed by relative path. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { holdsTimeOf } from '../../../../cli/class/history/time-claims.ts'
+import { hasTakenTime, holdsTimeOf } from '../../../../cli/class/history/time-claims.ts'
+import { contentHash } from '../../../../cli/class/submissions/lab-submission.ts'
 import { labSubmissionOf } from '../../support/class-data.ts'
 
 const uploadOf = (files, fields = {}) =>
@@ -9,22 +10,24 @@ const uploadOf = (files, fields = {}) =>
     ...fields,
   })
 
-test.each([
-  ['keeps its time if we now find its helper', 'helper', false],
-  ['needs its own time if it has new code', 'a later helper', true],
-])('an upload that is read again %s', (_, text, isTaken) => {
-  const stored = { 'gossip.ts': 'main', 'util.ts': 'helper' }
-  expect(holdsTimeOf(uploadOf(stored), uploadOf({ ...stored, 'lib/util.ts': text }))).toBe(isTaken)
-})
+const stored = { 'gossip.ts': 'main', 'helper.ts': 'helper' }
 
 test.each([
-  ['keeps its time if the helper was already there', 1500, false],
-  ['needs its own time if the helper is newer than our first read', 2500, true],
-])('an upload with a helper that we had skipped %s', (_, writtenAtMs, isTaken) => {
-  const stored = uploadOf({ 'gossip.ts': 'main' }, { skipped: ['util.ts'], receipt: { readAt: 2000 } })
-  const shown = uploadOf(
-    { 'gossip.ts': 'main', 'util.ts': 'helper' },
-    { writtenAt: new Date(writtenAtMs).toISOString() },
-  )
-  expect(holdsTimeOf(stored, shown)).toBe(isTaken)
+  ['adds', { ...stored, 'util.ts': 'helper' }],
+  ['deletes', { 'gossip.ts': 'main' }],
+  ['renames', { 'gossip.ts': 'main', 'util.ts': 'helper' }],
+])('a resubmission that %s a file needs its own time', (_, files) => {
+  expect(holdsTimeOf(uploadOf(stored), uploadOf(files))).toBe(true)
+})
+
+test("the platform's ID proves that an upload had a helper that its hash doesn't cover", () => {
+  const holder = uploadOf(stored, { platformId: '7' })
+  const unrepaired = { '03-gossip': { hash: contentHash(holder), hasHelpers: false } }
+  const shown = (platformId) => uploadOf({ ...stored, 'util.ts': 'util' }, { unrepaired, platformId })
+  expect(['7', '8'].map((id) => holdsTimeOf(holder, shown(id)))).toEqual([false, true])
+})
+
+test("a helper that may be late doesn't go back to the earlier time when newer code arrives", () => {
+  const firstSubmitted = { at: 1000, from: 'roster', former: { at: 500, from: 'roster' }, inheritedAt: 500 }
+  expect(hasTakenTime(uploadOf({ 'gossip.ts': 'newer' }), [uploadOf(stored, { firstSubmitted })])).toBe(true)
 })

@@ -1,0 +1,50 @@
+/** Grades a class as release 17 did, which moved no helpers, and then grades it again. */
+import { expect, it, vi } from 'vitest'
+import { readStoredClass } from '../../../../cli/class/history/state.ts'
+import { findUsedFiles } from '../../../../cli/grading/submission/helper-files.ts'
+import { ClassRuns } from '../../support/class-runs.ts'
+import { gossipWith } from '../../support/graded-class.ts'
+
+vi.mock('../../../../cli/grading/submission/helper-files.ts', { spy: true })
+const original = await vi.importActual('../../../../cli/grading/submission/helper-files.ts')
+
+const onTime = '2026-11-29T10:00Z'
+const late = '2026-12-04T10:00Z'
+const rules = { due: '2026-11-30', late: '10%/day', labs: 'gossip,04-partitions' }
+
+/** Returns Ann's lab scores after the upgrade, and the time in the review list's `--set-time` option. */
+async function upgrade(helperPath: string, { copiedAt = onTime, setTime = '', handedIn = '' }) {
+  const runs = new ClassRuns(`id,handed_in\nann,${handedIn}`)
+  const filesAt = (date: string) => ({
+    'ann/src/gossip.ts': { text: `import './lib/utils.ts'\n${gossipWith('deliver')}`, time: Date.parse(date) },
+    'ann/other/store.ts': { text: "export class AntiEntropy { does = 'laws' }", time: Date.parse(date) },
+    [`ann/${helperPath}`]: { text: 'export const base = 128', time: Date.parse(date) },
+  })
+  vi.mocked(findUsedFiles).mockImplementation((main, all) => original.findUsedFiles(main, { ...all, uploads: [] }))
+  await runs.grade('in', filesAt(onTime), rules)
+  const edits = readStoredClass(runs.out).uploads.map(({ receipt }) => `${receipt.id}=${setTime}`)
+  if (setTime) await runs.grade('in', {}, { ...rules, setTime: edits.join('\n') })
+  vi.mocked(findUsedFiles).mockReset()
+  await runs.grade('in', filesAt(copiedAt), rules)
+  const { output } = await runs.grade('in', {}, rules)
+  expect(JSON.stringify(readStoredClass(runs.out))).not.toContain('unrepaired')
+  return [runs.labScores('ann'), /^ {4}.*--set-time \w+=(\S+)/m.exec(output)?.[1]]
+}
+
+it.each([
+  ["the roster's time", { handedIn: onTime }, [10, 10]],
+  ['its first file date', { copiedAt: late }, [10, 10]],
+  ['an earlier time from --set-time', { handedIn: late, setTime: onTime }, [10, 10]],
+  ['a later time from --set-time', { handedIn: onTime, setTime: late }, [6, 6]],
+])('raises a zero with %s if the stored hash covers the helper', async (_, times, scores) => {
+  expect(await upgrade('src/utils.ts', times)).toEqual([scores, undefined])
+})
+
+it.each([
+  ["the roster's time", { handedIn: onTime }, [[0, 10], '2026-11-29T10:00']],
+  ['its first file date', { copiedAt: late }, [[6, 10], 'TIME']],
+  ['an earlier time from --set-time', { handedIn: late, setTime: onTime }, [[6, 10], '2026-11-29T10:00']],
+  ['a later time from --set-time', { handedIn: onTime, setTime: late }, [[10, 6], 'TIME']],
+])("lists a zero with %s for review if the stored hash doesn't cover the helper", async (_, times, expected) => {
+  expect(await upgrade('utils.ts', times)).toEqual(expected)
+})
