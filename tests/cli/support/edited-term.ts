@@ -96,7 +96,8 @@ async function gradeUntilSettled(run, maxSteps: number, postpones = false): Prom
       const isFair = /its time|the roster says/.test(text) && assignment.work.mayAsk(model.teamOf(assignment, student))
       assert(isFair, `Needless question about ${model.nameInStory(student)}:\n${output}`)
     }
-    assert(exitCode === (questions.length > 0 && !model.needsAnyway ? 1 : 0), `Wrong exit code:\n${output}`)
+    const asks = questions.length > 0 || /^ {4}(?!in the upload).* may hold work/m.test(output)
+    assert(exitCode === (asks && !model.needsAnyway ? 1 : 0), `Wrong exit code:\n${output}`)
     await checkFilesAlone(run, output)
     const postponed = postpones ? questions : []
     const due = entries.filter((each) => !postponed.includes(each) && !model.hasSlip(each.student, [each.assignment]))

@@ -42,7 +42,8 @@ function checkEntries(entries, output: string): void {
   assert(grades.size === graded.length, `A student has two entries for one lab:\n${output}`)
   for (const { text, isQuestion } of entries) {
     if (isQuestion) assert.doesNotMatch(text, /withdraw/)
-    for (const [, id] of text.matchAll(/upload (\w+) is stored .* that code/g)) {
+    // An entry offers one withdrawal at a time.
+    for (const [, id] of text.matchAll(/upload (\w+) is stored .* that code/g).take(1)) {
       const advice = isQuestion ? `upload ${id} needs no action unless it's the wrong file` : `--upload ${id}`
       assert(text.includes(advice), `The overwritten upload's entry lacks "${advice}":\n${text}`)
     }

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict'
 import { uploadId } from '../../../cli/class/history/upload-ids.ts'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
+import { findManifest } from '../../../cli/grading/lab/manifest.ts'
+import { readMainFile } from './class.ts'
 import { dateOf, hourOf } from './term-directory.ts'
 
 /** Matches a line about a stored upload, or a finding and its `--set-time` option. */
@@ -39,7 +41,8 @@ export function followAdvice({ model, directory }, entries) {
     assert(upload, `No upload has the ID in: ${advice}`)
     const owner = model.students.findIndex((each) => each.id === upload.owners[0].id)
     const versions = assignment.work.shown.versions([owner], upload.lab)
-    const same = versions.filter(({ version }) => upload.files[0].text.includes(version))
+    const main = readMainFile(upload, findManifest(upload.lab))
+    const same = versions.filter(({ version, passed }) => main.text.includes(version) && main.loads === passed > 0)
     // That code shouldn't count at any time.
     if (same.length === 0 && text.includes(`--upload ${id}`)) {
       directory.withdraw(text)

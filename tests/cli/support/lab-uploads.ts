@@ -8,6 +8,30 @@ export const taskPoints = {
   '05-eclipse': { place: 10, groups: 10, secret: 5, restart: 10, dead: 5, choose: 10 },
 }
 
+/** The helper that a lab imports, and the files beside it. */
+const layouts = {
+  'in place': { imports: './utils.ts', extras: ['utils.ts'] },
+  flattened: { imports: './lib/utils.ts', extras: ['utils.ts'] },
+  forgotten: { imports: './utils.ts', extras: [] },
+  misnamed: { imports: './utils.ts', extras: ['helper.ts'] },
+}
+
+const fileChanges = {
+  'add a file': (extras) => [...extras, extras.includes('utils.ts') ? 'scratch.ts' : 'utils.ts'],
+  'delete a file': (extras) => extras.slice(0, -1),
+  'rename a file': (extras) =>
+    extras.map((name) => ({ 'helper.ts': 'utils.ts', 'utils.ts': 'helper.ts' })[name] ?? name),
+}
+
+/** Code passes none of the tasks that it solves unless its helper is there. */
+function withExtras(code, extras: string[] = []) {
+  return {
+    ...code,
+    extras: [...new Set(extras)],
+    passed: code.imports && !extras.includes('utils.ts') ? 0 : code.solved,
+  }
+}
+
 class Download {
   /** Each student's latest upload when the code was fetched, with its files' dates. */
   rows = []
@@ -46,8 +70,8 @@ export class LabUploads {
   #deletedTimes = []
   #fileId = 9000
 
-  constructor({ platform, labs, dueHour, hasTimes }) {
-    Object.assign(this, { platform, labs, dueHour, hasTimes })
+  constructor({ platform, labs, dueHour, hasTimes, hasExtraFiles }) {
+    Object.assign(this, { platform, labs, dueHour, hasTimes, hasExtraFiles })
   }
 
   get listed(): Download[] {
@@ -61,16 +85,25 @@ export class LabUploads {
     return (this.hasTimes && this.listed.some(isPartial)) || this.shown.hasMismatch(students)
   }
 
-  upload({ student, source, result, skippedLab }, hour: number): string {
+  upload({ student, source, result, skippedLab, files }, hour: number): string {
+    const { helper, hasReport, change } = this.hasExtraFiles ? files : {}
     const own = this.uploads[student]
     const id = (this.#fileId += 10)
-    const labs = this.labs.filter((_, i) => this.labs.length === 1 || i !== skippedLab)
-    const written = labs.map((lab, i) => [lab, { version: `v${id}`, passed: i === 0 ? result : 7 - result }])
+    const last = own.at(-1)?.code
+    const labs = this.labs.filter((_, i) => this.labs.length === 1 || this.hasExtraFiles || i !== skippedLab)
+    const write = (lab: string, i: number) => {
+      const solved = i === 0 ? result : 7 - result
+      const code = withExtras({ version: `v${id}`, solved, ...layouts[helper] }, layouts[helper]?.extras)
+      // An old copy that was better would be graded instead.
+      const keepsCopy = change === 'keep an old copy' && code.passed > last?.[lab]?.solved
+      return [lab, keepsCopy ? { ...code, oldCopy: last[lab] } : code]
+    }
+    const edit = ([lab, code]) => [lab, withExtras({ ...code, oldCopy: undefined }, fileChanges[change](code.extras))]
+    const written = last && change in fileChanges ? Object.entries(last).map(edit) : labs.map(write)
     const reused = { same: own.at(-1), earlier: own.at(-2), copied: this.uploads[0].at(-1) }[source]
-    const code = { ...(this.platform === 'git' && own.at(-1)?.code), ...(reused?.code ?? Object.fromEntries(written)) }
-    own.push({ id, attempt: own.length, hour, code })
-    const files = Object.entries(code).map(([lab, { version, passed }]) => `${lab} ${version} (${passed} tasks)`)
-    return `uploads ${files.join(', ')} at hour ${hour}`
+    const code = { ...(this.platform === 'git' && last), ...(reused?.code ?? Object.fromEntries(written)) }
+    own.push({ id, attempt: own.length, hour, code, reports: hasReport ? ['report.pdf'] : [] })
+    return `uploads ${JSON.stringify(code).replaceAll('"', '')}${hasReport ? ' and a report' : ''} at hour ${hour}`
   }
 
   /** Overwrites the newest download, or lists a new one, whose times start as a copy of the last one's. */
@@ -123,7 +156,7 @@ export class LabUploads {
     const { rows = [] } = download ?? {}
     const next = (student + 1) % 3
     if (!rows[student] || !rows[next]) return undefined
-    const finished = Object.fromEntries(this.labs.map((lab) => [lab, { version: 'finished', passed: 6 }]))
+    const finished = Object.fromEntries(this.labs.map((lab) => [lab, withExtras({ version: 'finished', solved: 6 })]))
     const wrongCode = {
       'later code': { [student]: finished },
       "another student's code": { [student]: rows[next].upload.code },

@@ -59,6 +59,11 @@ const upload = edit('upload', {
   // Most faults take several uploads by one student.
   student: fc.constantFrom(0, 1, 1, 1, 2),
   source: fc.constantFrom('new', 'new', 'new', 'new', 'same', 'earlier', 'copied'),
+  files: fc.record({
+    helper: fc.option(fc.constantFrom('in place', 'flattened', 'forgotten', 'misnamed'), { freq: 4 }),
+    hasReport: fc.boolean(),
+    change: fc.option(fc.constantFrom('add a file', 'delete a file', 'rename a file', 'keep an old copy'), { freq: 4 }),
+  }),
   result,
   skippedLab: fc.nat(3),
   hoursLater: fc.constantFrom(1, 3, 12, 24),
@@ -112,6 +117,8 @@ const randomTerm = fc.record({
   makesSlips: fc.constantFrom(true, true, false),
   /** Exams and imported grades take about half of a run's time. */
   hasOnlyLabs: fc.constantFrom(true, true, false),
+  /** Such students never skip a lab, because Peerlab would ask whether one of the other files is that lab. */
+  hasExtraFiles: fc.boolean(),
   firstSlips: upTo(1, slip),
   firstHour: fc.constantFrom(-96, -48, -24),
   firstUploads: fc.tuple(firstUploads, firstUploads),

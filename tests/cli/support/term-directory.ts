@@ -24,6 +24,21 @@ export const dateOf = (hour: number): Date => new Date(due + hour * 3_600_000)
 const moodleTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeStyle: 'short', timeZone: 'UTC' })
 const csv = (rows: unknown[][]): string => rows.map((row) => row.join()).join('\n')
 
+function labFiles(lab: string, code, extras: string[]): Record<string, string> {
+  // A lab could borrow a helper of the same name from the other week.
+  const rename = (path: string): string => (lab === '03-gossip' ? path.replace('utils', 'common') : path)
+  const textOf = ({ version, solved, imports }): string => {
+    const tasks = Object.keys(taskPoints[lab]).slice(0, solved).join(' ')
+    const header = imports ? `import '${rename(imports)}'\n` : ''
+    return `${header}export class ${exportNames[lab]} { ${version} = '${tasks}' }`
+  }
+  return {
+    [`${fileNames[lab]}.ts`]: textOf(code),
+    ...(code.oldCopy && { [`${fileNames[lab]}_old.ts`]: textOf(code.oldCopy) }),
+    ...Object.fromEntries(extras.map((name) => [rename(name), 'export const base = 128'])),
+  }
+}
+
 /** A gradebook on Canvas, with each student's cells by their position. */
 export class Canvas {
   readonly columns = ['Gossip (1)', 'Partitions (2)', 'Eclipse (3)', 'Letter grade (4)'].map((header) => ({
@@ -125,7 +140,8 @@ export class ClassDirectory {
   async #run(options): Promise<{ exitCode: number; output: string; hasStopped?: true }> {
     const { context, said } = captureOutput()
     try {
-      const plan = await planGrading({ submissions: this.at(this.names['class file']), jobs: '1', ...options }, now)
+      const request = { submissions: this.at(this.names['class file']), jobs: '1', ...options }
+      const plan = await planGrading(request, now, { createGrader: () => keywordGrader() })
       const isContradiction = /participant numbers|Canvas marks/.test(plan.warning?.message)
       assert(!isContradiction || this.#model.listed.some(({ work }) => work?.mayAsk([0, 1, 2])), plan.warning?.message)
       // Going on stores every slip. Also, among three students, two trigger the warnings about most of the class.
@@ -277,18 +293,20 @@ export class ClassDirectory {
       const sortName = label.name.toLowerCase().split(' ').toReversed().join('')
       const late = upload.hour > work.dueHour ? '_LATE' : ''
       const suffix = upload.attempt > 0 ? `-${upload.attempt}` : ''
-      for (const [i, [lab, { version, passed }]] of Object.entries(upload.code).entries()) {
-        const name = {
-          canvas: `${sortName}${late}_${label.id}_${index + 1}${upload.id + i}_${fileNames[lab]}${suffix}`,
-          moodle: `${label.name}_5${index}${student}_assignsubmission_file_/${fileNames[lab]}`,
-          git: `${label.directory}/labs/${lab}/${fileNames[lab]}`,
-        }[work.platform]
-        const path = `files/${download.path}/${name}.ts`
-        const tasks = Object.keys(taskPoints[lab]).slice(0, passed)
-        writeFiles(this.#directory, {
-          [path]: `export class ${exportNames[lab]} { ${version} = '${tasks.join(' ')}' }`,
-        })
-        utimesSync(this.at(path), dateOf(dates[lab]), dateOf(dates[lab]))
+      let fileId = upload.id
+      for (const [i, [lab, code]] of Object.entries(upload.code).entries()) {
+        // Only a repository has a directory for each lab.
+        const extras = i === 0 || work.platform === 'git' ? [...code.extras, ...upload.reports] : []
+        for (const [file, text] of Object.entries(labFiles(lab, code, extras))) {
+          const name = {
+            canvas: `${sortName}${late}_${label.id}_${index + 1}${fileId++}_${file.replace('.', `${suffix}.`)}`,
+            moodle: `${label.name}_5${index}${student}_assignsubmission_file_/${file}`,
+            git: `${label.directory}/labs/${lab}/${file}`,
+          }[work.platform]
+          const path = `files/${download.path}/${name}`
+          writeFiles(this.#directory, { [path]: text })
+          utimesSync(this.at(path), dateOf(dates[lab]), dateOf(dates[lab]))
+        }
       }
     }
   }

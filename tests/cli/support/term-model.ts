@@ -56,7 +56,7 @@ export class TermModel {
     for (const [i, labs] of [['03-gossip'], ['04-partitions', '05-eclipse']].entries()) {
       const { hasTimes, hasTeam, hasLatecomer, extended } = this.assignments[i]
       const dueHour = 24 * i
-      this.assignments[i].work = new LabUploads({ platform, labs, dueHour, hasTimes: hasTimes || platform !== 'git' })
+      this.assignments[i].work = new LabUploads({ ...term, labs, dueHour, hasTimes: hasTimes || platform !== 'git' })
       this.tell({ assignment: i, student: extended, what: 'has 2 more days', dueHour, hasTeam })
       // A repository with only the other week's labs would raise a question of its own.
       const steps = firstUploads[i].slice(0, hasLatecomer && !this.#hasOneDirectory ? 2 : 3)
