@@ -44,11 +44,7 @@ export function recordUploads(
     const record = records.get(shown)
     const known = record ?? uploads.findLast((each) => isCopy(each, shown))
     const original = known ?? uploads.findLast((each) => mayBeSameUpload(each, shown))
-    let upload = original === undefined ? shown : withHistoryOf(original, shown)
-    // A moved helper may be newer than the upload that we stored without it, so the review list compares their times.
-    const hash = original === undefined ? (shown.unrepaired?.[shown.lab]?.hash ?? '') : ''
-    const former = stored.findLast((old) => [contentHash(old), old.alternatives].flat().includes(hash))?.firstSubmitted
-    if (former?.at) upload = { ...upload, firstSubmitted: { ...timeOf(shown), former, inheritedAt: former.at } }
+    let upload = original === undefined ? withTimeBeforeRepair(shown, stored) : withHistoryOf(original, shown)
 
     const isNewTime = known === undefined || !haveSameTime(known, shown)
     const claimsTime = isNewTime && timeOf(shown).from === 'roster'
@@ -142,6 +138,13 @@ function withoutRejectedTime(shown: LabSubmission, stored: readonly LabSubmissio
 function archive(upload: LabSubmission, { isInQuestion }: RecordOptions): LabSubmission {
   if (upload.isArchived) return upload
   return { ...upload, isArchived: true, ...(isInQuestion(upload) && { isProvisionallyArchived: true }) }
+}
+
+/** A moved helper may be newer than the upload that we stored without it, so the review list compares their times. */
+function withTimeBeforeRepair(shown: LabSubmission, stored: readonly LabSubmission[]): LabSubmission {
+  const hash = shown.unrepaired?.[shown.lab]?.hash ?? ''
+  const former = stored.findLast((old) => contentHash(old) === hash || old.alternatives?.includes(hash))?.firstSubmitted
+  return former?.at ? { ...shown, firstSubmitted: { ...timeOf(shown), former, inheritedAt: former.at } } : shown
 }
 
 /** @param original the upload as we last saw it, or else the last upload of the same code */

@@ -30,7 +30,7 @@ interface OwnUploads {
 export function updateUploads(
   earlier: readonly LabSubmission[],
   declared: DeclaredLabs,
-  { asOf: now = 0, timeZone, rules, lastRunAt = Infinity, editTimes }: UploadSettings,
+  { asOf: now = 0, timeZone, rules, lastRunAt = Infinity, editTimes, shard }: UploadSettings,
 ): AssignmentUploads {
   const { downloads, settings, isFromEarlierDownload = () => false } = declared
   const roster = settings.roster ?? []
@@ -60,7 +60,7 @@ export function updateUploads(
     const last = uploads.at(-1)
     const hasRosterRow = last !== undefined && last.download === lastDownload && reread.has(lastDownload)
     if (hasRosterRow) uploads = correctGoneUpload(uploads, owners.rowOf(last))
-    uploads = uploads.map((work) => owners.update({ ...work, unrepaired: undefined }))
+    uploads = uploads.map((work) => owners.update(shard === '1/1' ? { ...work, unrepaired: undefined } : work))
     uploads = withReceipts(uploads, now)
     uploads = editTimes?.(uploads) ?? uploads
     return withStates(uploads, stateInputs)

@@ -97,7 +97,7 @@ export interface LabSubmission {
   readonly receipt?: Receipt | undefined
   /** A short hash of the submission's code for each lab that was read from that download. */
   readonly upload?: { readonly [lab: string]: string }
-  /** For each lab whose helpers we moved: its hash before that, and whether the hash covers them. It's never stored. */
+  /** By lab, the hash before we moved its helpers, and whether it covers them. Only a shard saves it, for the merge. */
   readonly unrepaired?: Record<string, { readonly hash: string; readonly hasHelpers: boolean }> | undefined
   /** Set if it comes from the database, because none of the run's downloads has it. */
   readonly isArchived?: true | undefined

@@ -1,6 +1,7 @@
 /** Grades a class as release 17 did, which moved no helpers, and then grades it again. */
 import { expect, it, vi } from 'vitest'
 import { readStoredClass } from '../../../../cli/class/history/state.ts'
+import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
 import { findUsedFiles } from '../../../../cli/grading/submission/helper-files.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { gossipWith } from '../../support/graded-class.ts'
@@ -13,7 +14,7 @@ const late = '2026-12-04T10:00Z'
 const rules = { due: '2026-11-30', late: '10%/day', labs: 'gossip,04-partitions' }
 
 /** Returns Ann's lab scores after the upgrade, and the time in the review list's `--set-time` option. */
-async function upgrade(helperPath: string, { copiedAt = onTime, setTime = '', handedIn = '' }) {
+async function upgrade(helperPath: string, { copiedAt = onTime, setTime = '', handedIn = '', shards = [] }) {
   const runs = new ClassRuns(`id,handed_in\nann,${handedIn}`)
   const filesAt = (date: string) => ({
     'ann/src/gossip.ts': { text: `import './lib/utils.ts'\n${gossipWith('deliver')}`, time: Date.parse(date) },
@@ -25,7 +26,11 @@ async function upgrade(helperPath: string, { copiedAt = onTime, setTime = '', ha
   const edits = readStoredClass(runs.out).uploads.map(({ receipt }) => `${receipt.id}=${setTime}`)
   if (setTime) await runs.grade('in', {}, { ...rules, setTime: edits.join('\n') })
   vi.mocked(findUsedFiles).mockReset()
-  await runs.grade('in', filesAt(copiedAt), rules)
+  for (const shard of shards)
+    await runs.grade('in', filesAt(copiedAt), { ...rules, anyway: true, shard, out: runs.path(shard) })
+  const folders = shards.map((shard) => runs.path(shard))
+  if (folders.length > 0) await runs.run((context) => mergeClasses(context, { folders, out: runs.out }))
+  else await runs.grade('in', filesAt(copiedAt), rules)
   const { output } = await runs.grade('in', {}, rules)
   expect(JSON.stringify(readStoredClass(runs.out))).not.toContain('unrepaired')
   return [runs.labScores('ann'), /^ {4}.*--set-time \w+=(\S+)/m.exec(output)?.[1]]
@@ -34,6 +39,7 @@ async function upgrade(helperPath: string, { copiedAt = onTime, setTime = '', ha
 it.each([
   ["the roster's time", { handedIn: onTime }, [10, 10]],
   ['its first file date', { copiedAt: late }, [10, 10]],
+  ['its first file date, also in shards,', { copiedAt: late, shards: ['1/2', '2/2'] }, [10, 10]],
   ['an earlier time from --set-time', { handedIn: late, setTime: onTime }, [10, 10]],
   ['a later time from --set-time', { handedIn: onTime, setTime: late }, [6, 6]],
 ])('raises a zero with %s if the stored hash covers the helper', async (_, times, scores) => {
