@@ -22,7 +22,7 @@ function instrumentFunctions(program: AnyNode): Insertion[] {
   const insertions: Insertion[] = []
   walk(program, (node) => {
     const initializer = initializerOf(node)
-    if (initializer && !isFunction(initializer)) insertions.push(...countExpression(initializer))
+    if (initializer) insertions.push(...countInitializer(initializer))
     if (!('params' in node)) return
     const { body } = node
     if (body.type === 'BlockStatement') {
@@ -39,6 +39,13 @@ function initializerOf(node: AnyNode): AnyNode | null | undefined {
   if (node.type === 'PropertyDefinition') return node.value
   if (node.type === 'AssignmentPattern') return node.right
   return node.type === 'Property' && node.computed ? node.key : undefined
+}
+
+/** An anonymous function or class takes its name from the field or parameter, unless we wrap it. */
+function countInitializer(node: AnyNode): Insertion[] {
+  if (node.type === 'Literal' || isFunction(node)) return []
+  if (node.type === 'ClassExpression') return [[node.body.start + 1, `static{${stepCounterName}()}`]]
+  return countExpression(node)
 }
 
 function countExpression({ start, end }: AnyNode): Insertion[] {

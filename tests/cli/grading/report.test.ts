@@ -121,12 +121,18 @@ test('countSteps counts every call and loop iteration without changing the resul
 
 test.each([
   'class A { next = depth-- > 0 && new A() }; new A()',
+  'class A { Next = class { static { depth-- > 0 && new A() } } }; new A()',
   'function* f(next = depth-- > 0 && f()) {}; f()',
   'function* f({ [depth-- > 0 && f({})]: next }) {}; f({})',
 ])('countSteps counts recursion that never enters a function body, as in %s', (code) => {
   let steps = 0
   runInNewContext(countSteps(code), { ǂ: () => void steps++, depth: 4 })
   expect(steps).toBe(5)
+})
+
+test('countSteps keeps the names of the functions and classes in fields', () => {
+  const code = 'class A { static B = class {}; static c = () => {} }; `${A.B.name} ${A.c.name}`'
+  expect(runInNewContext(countSteps(code), { ǂ: () => {} })).toBe('B c')
 })
 
 test('readKey trims whitespace and requires at least 16 bytes', () => {
