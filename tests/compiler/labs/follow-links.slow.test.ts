@@ -11,10 +11,12 @@ test.each([
   ['../other/missing.ts', undefined],
   ['../other/../lab/lib/own.ts', 'lib/own.ts'],
   ['../missing/../lab/lib/own.ts', 'lib/own.ts'],
+  ['../alias/lib/own.ts', 'lib/own.ts'],
   ['link.ts', undefined],
 ])('a link to %s leads to %s, whatever exists outside the directory', (target, expected) => {
   const root = createTempDir()
   writeFiles(root, { 'lab/lib/own.ts': '', 'other/secret.ts': '' })
+  symlinkSync('lab', join(root, 'alias'))
   symlinkSync(target, join(root, 'lab', 'link.ts'))
   expect(followLinks(join(root, 'lab'), 'link.ts')).toBe(expected)
 })
