@@ -67,7 +67,10 @@ export const pictures: LabPictures = {
     maxEvents: 30_000,
     view: 'truth',
     values: { hostile, honest, repeats, captured, unmoved, evicted, heard },
-    goals: { repeats: exactly(0) },
+    goals: {
+      honest: atLeast(1),
+      repeats: exactly(0),
+    },
     caption: (run) =>
       `After a restart, the attacker holds {captured} of ${peers(run).length} outbound connections, so the node ${describeOutcome(run)}.`,
     columns: [hostileColumn, { value: 'captured', label: 'connections captured', tone: 'special', max: 8 }],
@@ -111,10 +114,13 @@ export const pictures: LabPictures = {
         columns: [honestColumn, { value: 'heard', label: 'in heard' }],
       },
       test: {
-        goals: { evicted: atMost(4) },
+        // A missed goal is orange, like the attacker, so the honest peers have none here.
+        goals: { honest: () => true, evicted: atMost(4) },
         parameters: { ...botnet, ...beforeRestart, size: 100 },
         caption: (run) =>
-          `A botnet [forces ${plural(evicted(run), 'eviction')}](evicted) from tried, and [honest peers keep ${plural(honest(run), 'slot')}](good).`,
+          triedAt(run, attackMs).length === 0
+            ? 'The botnet finds [an empty tried table](bad).'
+            : `A botnet [forces ${plural(evicted(run), 'eviction')}](evicted) from tried, and [honest peers keep ${plural(honest(run), 'slot')}](good).`,
         columns: [honestColumn, { value: 'evicted', label: 'evictions by the botnet' }],
       },
       botnet: { parameters: botnet },
