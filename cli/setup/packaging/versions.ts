@@ -9,7 +9,9 @@ const packageDirs = ['.', ...project.workspaces, 'slides/theme', 'apps/embed/add
 const ownVersion = /(?<=^ {2}"version": ")[^"]+/
 const requiredVersion = /(?<="@peerlab\/[\w-]+": ")[^"]+/
 const lockedVersion = /(?<="name": "(?:peerlab|@peerlab\/[\w-]+)",\s+"version": ")[^"]+/
-const tarballVersion = /(?<=\bpeerlab-)\d[\w.-]*(?=\.tgz)/g
+const tarballVersion = /(?<=\bpeerlab-(?:engine-)?)\d[\w.-]*(?=\.tgz)/g
+const releaseStepVersion =
+  /(?<=^ +(?:npm run release:version -- |git commit .*release |git (?:tag|push origin) v))\d[\w.-]*/
 
 const docsWithTarball = ['install.md', 'module-tutorial.md', 'writing-modules.md']
 
@@ -22,6 +24,7 @@ export const versionPatterns: ReadonlyMap<string, RegExp> = new Map([
   ['package-lock.json', anyOf(ownVersion, requiredVersion, lockedVersion)],
   [join('engine', 'core', 'version.ts'), /(?<=engineVersion = ')[^']+/g],
   ...docsWithTarball.map((name) => [join('docs', name), tarballVersion] as const),
+  [join('cli', 'setup', 'releasing.md'), anyOf(tarballVersion, releaseStepVersion)],
 ])
 
 /** Reads a version, or a tag such as `v1.2.3`. Build metadata isn't allowed, because npm discards it. */

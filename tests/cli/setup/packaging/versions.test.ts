@@ -71,7 +71,7 @@ describe('the release version', () => {
   test('a new version leaves no old tarball in the manual', () => {
     const dir = copyWithNextVersion()
     const read = (path: string) => readFileSync(join(versionPatterns.has(path) ? dir : projectRoot, path), 'utf8')
-    const pages = globSync(['README.md', 'docs/**/*.md'], { cwd: projectRoot })
+    const pages = globSync(['README.md', 'docs/**/*.md', 'cli/setup/*.md'], { cwd: projectRoot })
     const tarballs = pages.flatMap((path) => read(path).match(/peerlab-\d\S*\.tgz/g) ?? [])
     expect(new Set(tarballs)).toEqual(new Set([`peerlab-${next}.tgz`]))
   })
