@@ -120,7 +120,7 @@ export const pictures: LabPictures = {
         caption: (run) =>
           triedAt(run, attackMs).length === 0
             ? 'The botnet finds [an empty tried table](bad).'
-            : `A botnet [forces ${plural(evicted(run), 'eviction')}](evicted) from tried, leaving [${plural(honest(run), 'honest peer')}](good).`,
+            : `A botnet [forces ${plural(evicted(run), 'eviction')}](evicted) from tried, leaving ${plural(honest(run), 'honest peer')}.`,
         columns: [honestColumn, { value: 'evicted', label: 'evictions by the botnet' }],
       },
       botnet: { parameters: botnet },
