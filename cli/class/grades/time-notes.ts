@@ -3,7 +3,7 @@ import { setTimeOption, uploadId } from '../history/upload-ids.ts'
 import { dayMs } from '../roster/timestamps.ts'
 import { uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
 import { isFlaggedLate } from '../submissions/platform-names.ts'
-import { formerTimes, isGiven, isTyped, unknownTime } from '../submissions/upload.ts'
+import { formerTimes, isGiven, isTyped, timeOf, unknownTime } from '../submissions/upload.ts'
 import { describeTime } from '../term/format-time.ts'
 import type { ClassSettings } from './class-settings.ts'
 
@@ -57,6 +57,13 @@ export function describeTimeNote(note: TimeNote, timeZone: string | undefined): 
     return [
       `Canvas marks "${uploadName(work)}" as late, but it counts as submitted at ${time}, which is on time`,
       `if that's wrong, ${step}`,
+    ]
+  }
+  const { former, inheritedAt } = timeOf(work)
+  if (['changed', 'predated', 'inherited'].includes(kind) && former?.at === otherAt && inheritedAt === otherAt) {
+    return [
+      `"${uploadName(work)}" counts as submitted at ${time}, but its code is also stored without its helper, at ${describeTime(otherAt, timeZone)}`,
+      `if that upload already had the helper, grade again with ${setTimeOption(work, otherAt, timeZone)}`,
     ]
   }
   if (kind === 'inherited') {

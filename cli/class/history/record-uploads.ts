@@ -143,7 +143,9 @@ function archive(upload: LabSubmission, { isInQuestion }: RecordOptions): LabSub
 /** A moved helper may be newer than the upload that we stored without it, so the review list compares their times. */
 function withTimeBeforeRepair(shown: LabSubmission, stored: readonly LabSubmission[]): LabSubmission {
   const hash = shown.unrepaired?.[shown.lab]?.hash ?? ''
-  const former = stored.findLast((old) => contentHash(old) === hash || old.alternatives?.includes(hash))?.firstSubmitted
+  const readings = stored.filter((old) => shown.alternatives?.includes(contentHash(old)))
+  const unrepaired = readings.findLast((old) => contentHash(old) === hash || old.alternatives?.includes(hash))
+  const former = unrepaired?.firstSubmitted
   return former?.at ? { ...shown, firstSubmitted: { ...timeOf(shown), former, inheritedAt: former.at } } : shown
 }
 

@@ -48,9 +48,23 @@ it.each([
 
 it.each([
   ["the roster's time", { handedIn: onTime }, [[0, 10], '2026-11-29T10:00']],
-  ['its first file date', { copiedAt: late }, [[6, 10], 'TIME']],
+  ['its first file date', { copiedAt: late }, [[6, 10], '2026-11-29T10:00']],
   ['an earlier time from --set-time', { handedIn: late, setTime: onTime }, [[6, 10], '2026-11-29T10:00']],
-  ['a later time from --set-time', { handedIn: onTime, setTime: late }, [[10, 6], 'TIME']],
+  ['a later time from --set-time', { handedIn: onTime, setTime: late }, [[10, 6], '2026-12-04T10:00']],
 ])("lists a zero with %s for review if the stored hash doesn't cover the helper", async (_, times, expected) => {
   expect(await upgrade('utils.ts', times)).toEqual(expected)
+})
+
+it('a late fix to a helper that was already found has no claim to the earlier time', async () => {
+  const runs = new ClassRuns('id\nann')
+  const upload = (base: number, date: string) => ({
+    'ann/src/gossip.ts': { text: `import './utils.ts'\n${gossipWith('deliver')}`, time: Date.parse(date) },
+    'ann/utils.ts': { text: `export const base = ${base}`, time: Date.parse(date) },
+  })
+  await runs.grade('in', upload(1, onTime), { ...rules, labs: 'gossip' })
+  await runs.grade('in', upload(2, late), { ...rules, labs: 'gossip', anyway: true })
+  expect(readStoredClass(runs.out).uploads.map(({ firstSubmitted }) => firstSubmitted.former)).toEqual([
+    undefined,
+    undefined,
+  ])
 })
