@@ -24,6 +24,7 @@ export const releases = [
   '910d66a',
   'e9de7b4',
   'cc5185a',
+  '3c39792',
 ]
 
 /** The contents of a lab's files, by name. */
