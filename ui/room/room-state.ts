@@ -5,6 +5,7 @@ import type { EntryChange, EntryName, ServerMessage } from '../../stage/protocol
 /** The shared session state, keyed by entry name. Values are immutable plain data, so shallow reactivity is enough. */
 const entries = shallowReactive(new Map<string, unknown>())
 const leads = ref(true)
+const isRefused = ref(false)
 const hasLostLead = ref(false)
 let send: (change: EntryChange) => void = () => {}
 
@@ -12,6 +13,9 @@ let send: (change: EntryChange) => void = () => {}
 export const room = {
   /** True if this is a presenter window, which can change the state. */
   leads: readonly(leads),
+
+  /** True if the server has said that this window can't present. Until it answers, this and `leads` are both false. */
+  isRefused: readonly(isRefused),
 
   /** True if this window's presenter token is no longer valid. */
   hasLostLead: readonly(hasLostLead),
@@ -53,6 +57,7 @@ function applyMessage({ entries: updates, welcome }: ServerMessage): void {
     if (sessionId !== undefined && sessionId !== welcome.room) return restartForNewSession()
     sessionId = welcome.room
     leads.value = welcome.leads
+    isRefused.value = !welcome.leads
     hasLostLead.value = welcome.hasOldKey
     entries.clear()
   }

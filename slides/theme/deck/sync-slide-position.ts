@@ -9,12 +9,16 @@ import type { CourseSlide } from './plan.ts'
 import { viewPath } from './slide-addresses.ts'
 import { isAhead, isSame, startsOver } from './slide-position.ts'
 import { room } from '../../../ui/room/room-state.ts'
+import { isProxied } from '../../../ui/room/served.ts'
 import { shareState } from './share-state.ts'
 
 /** Slidev uses this placeholder until it has rendered a slide and counted its clicks, and then corrects the URL. */
 const unknownClicks = 999_999
 
 const presenterRoutes = ['presenter', 'notes', 'notes-edit', 'overview', 'entry']
+
+/** A proxy's WebSocket may never connect, so the server puts that refusal in the page. */
+const isRefused = (): boolean => isProxied || room.isRefused.value
 
 /**
  * Keeps this window on the session's current slide and click, starting with the first render. A presenter window
@@ -28,15 +32,17 @@ export async function syncSlidePosition(router: Router): Promise<void> {
   let followed: SlidePosition | undefined
 
   async function follow(position: SlidePosition): Promise<void> {
+    const { name } = router.currentRoute.value
+    if (name === 'play' || name === 'presenter' || name === 'start') await showSlide(position)
+  }
+
+  async function showSlide(position: SlidePosition): Promise<void> {
     const { name, query } = router.currentRoute.value
-    if (name === 'play' || name === 'presenter' || name === 'start') {
-      followed = position
-      const path = name === 'presenter' && room.leads.value ? `/presenter/${position.slide}` : `/${position.slide}`
-      await router.replace({
-        path,
-        query: { ...query, ...selectionQuery, clicks: position.clicks === 0 ? undefined : position.clicks },
-      })
-    }
+    followed = position
+    await router.replace({
+      path: name === 'presenter' && room.leads.value ? `/presenter/${position.slide}` : `/${position.slide}`,
+      query: { ...query, ...selectionQuery, clicks: position.clicks === 0 ? undefined : position.clicks },
+    })
   }
 
   function publishPosition(route: RouteLocationNormalized): void {
@@ -55,12 +61,15 @@ export async function syncSlidePosition(router: Router): Promise<void> {
     const route = router.currentRoute.value
     // A projector stays on the start page until the presenter moves in another window.
     if (route.name === 'start') return
-    const requested = isRequestedByUser(route) ? positionOf(route) : undefined
+    const requested = isRequestedByUser(route) && !isWaitingForSlide ? positionOf(route) : undefined
     if (position === undefined || (requested !== undefined && room.leads.value)) return publishPosition(route)
     await follow(requested === undefined || isAhead(requested, position) ? position : requested)
   }
 
   await router.isReady()
+  const opened = router.currentRoute.value
+  /** `/presenter` shows the first slide until the server answers. A press there mustn't move the session to the second. */
+  const isWaitingForSlide = positionOf(opened) !== undefined && !namesSlide(opened)
   const initial = room.get(slidePositionEntry)
   // On a slow network, the slides render before the server has said whether this window is a presenter.
   let isArriving = initial === undefined && !room.leads.value
@@ -68,10 +77,10 @@ export async function syncSlidePosition(router: Router): Promise<void> {
   router.beforeEach((to) => {
     // A link to `/decks` or `/presenter` names no slide, so it mustn't move the session.
     const session = room.get(slidePositionEntry)
-    const opened = namesSlide(to) ? undefined : positionOf(to)
-    if (opened !== undefined && session !== undefined && !isSame(session, opened))
+    const fallback = namesSlide(to) ? undefined : positionOf(to)
+    if (fallback !== undefined && session !== undefined && !isSame(session, fallback))
       return { path: viewPath(to, String(session.slide)), query: { clicks: session.clicks || undefined } }
-    if (room.leads.value) return true
+    if (!isRefused()) return true
     if (presenterRoutes.includes(String(to.name))) return `/${String(to.params['no'] ?? 1)}`
     return !isAhead(positionOf(to), room.get(slidePositionEntry))
   })
@@ -85,6 +94,15 @@ export async function syncSlidePosition(router: Router): Promise<void> {
         void (isArriving && room.leads.value ? arrive(next) : follow(next))
       isArriving = false
     },
+  )
+  watch(
+    isRefused,
+    () => {
+      const route = router.currentRoute.value
+      if (isRefused() && presenterRoutes.includes(String(route.name)))
+        void showSlide(room.get(slidePositionEntry) ?? positionOf(route) ?? { slide: 1, clicks: 0 })
+    },
+    { immediate: true },
   )
   // The notes-only page has no slide in its route, so it reads the position from Slidev's shared state.
   watch(

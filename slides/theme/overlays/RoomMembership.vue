@@ -4,7 +4,7 @@ import { ref } from 'vue'
 import { phonePath } from '../../../stage/protocol/messages.ts'
 import { summaryFragment } from '../../../stage/protocol/summary.ts'
 import { room } from '../../../ui/room/room-state.ts'
-import { isProxied, isServed } from '../../../ui/room/served.ts'
+import { isProxied } from '../../../ui/room/served.ts'
 import { strings } from '../strings.ts'
 
 /** The closing slide tells participants to open their summary. */
@@ -15,7 +15,7 @@ const { origin } = location
 </script>
 
 <template>
-  <Teleport v-if="isServed && !room.leads.value" to="body">
+  <Teleport v-if="isProxied || room.isRefused.value" to="body">
     <template v-if="isProxied">
       <p v-if="!isDismissed" class="room-membership is-proxied" role="alert">
         {{ strings.stage.behindProxy }} <code>{{ strings.stage.behindProxyFix(origin) }}</code>

@@ -17,8 +17,8 @@ const routes = [
   { path: '/presenter', redirect: '/presenter/1' },
 ].map((route) => ({ ...route, component: {} }))
 
-async function open(isPresenter: boolean, address: string, place?: SlidePosition) {
-  const { takeSent, tell } = await joinRoom(isPresenter)
+async function open(isPresenter: boolean | null, address: string, place?: SlidePosition) {
+  const { takeSent, tell, welcome } = await joinRoom(isPresenter)
   if (place !== undefined) await tell(slidePositionEntry, place)
   const disableBuiltinSync = vi.fn()
   const onSharedUpdate = vi.fn()
@@ -36,7 +36,7 @@ async function open(isPresenter: boolean, address: string, place?: SlidePosition
   expect(shareState).toHaveBeenCalledTimes(1)
   const at = (): string => router.currentRoute.value.fullPath
   return {
-    ...{ at, router, onSharedUpdate },
+    ...{ at, router, onSharedUpdate, welcome },
     takePositions: async () => (await takeSent()).map(({ entry: [, value] }) => value),
     setSessionPosition: (next: SlidePosition | null) => tell(slidePositionEntry, next),
     async go(to: string): Promise<string> {
@@ -130,4 +130,30 @@ test('a participant can open earlier slides and the glossary, but not later slid
   const reached = []
   for (const to of tried) reached.push(await go(to))
   expect(reached).toEqual(['/2', '/2', '/2', '/glossary', '/3', ...Array(4).fill('/3?clicks=1')])
+})
+
+test.each([
+  [true, '/presenter/4'],
+  [false, '/4'],
+])(
+  "a press before the server's answer (presenter: %s) changes neither the view nor the session",
+  async (leads, end) => {
+    const { at, go, welcome, takePositions } = await open(null, '/presenter')
+    expect(await go('/presenter/2')).toBe('/presenter/2')
+    welcome(leads, [[slidePositionEntry, { slide: 4, clicks: 0 }]])
+    expect(await takePositions()).toEqual([])
+    expect(at()).toBe(end)
+  },
+)
+
+test.each([
+  ['/presenter/3', { slide: 3, clicks: 0 }, '/3'],
+  ['/presenter/2', undefined, '/2'],
+  ['/notes', { slide: 3, clicks: 1 }, '/3?clicks=1'],
+  ['/glossary', { slide: 3, clicks: 1 }, '/glossary'],
+])('a refusal takes a window at %s, with the session at %j, to %s', async (address, place, end) => {
+  const { at, welcome } = await open(null, address)
+  welcome(false, place === undefined ? [] : [[slidePositionEntry, place]])
+  await settle()
+  expect(at()).toBe(end)
 })
