@@ -16,7 +16,7 @@ import { Room } from './session/room.ts'
 import { RejectedRequestError } from './http/parse-request.ts'
 import { createRouter, sendText } from './http/router.ts'
 import { routes } from './http/routes.ts'
-import { isNavigation, isolatePage, isSameOrigin, refuseUpgrade } from './http/same-origin.ts'
+import { allowFraming, forbidFraming, isNavigation, isSameOrigin, refuseUpgrade } from './http/same-origin.ts'
 import { audienceOrigin, needsPublicUrl, notSharedRefusal } from './http/sharing.ts'
 import { Site } from './http/site.ts'
 import { Store } from './session/store.ts'
@@ -35,6 +35,13 @@ interface Session {
 const addressPollIntervalMs = 2000
 /** The presenter token is renewed at this interval while a presenter window is connected. */
 const tokenRenewalIntervalMs = 600_000
+
+/**
+ * After a link on another site, browsers withhold a SameSite=Strict cookie from an HTTP redirect too. A navigation that
+ * our own page starts does carry it.
+ */
+const redirectPage = `<!doctype html><meta name="referrer" content="no-referrer"><link rel="icon" href="data:,">
+<script>location.replace(location.origin + location.pathname + location.hash)</script>`
 
 const dispatch = createRouter(routes)
 
@@ -149,7 +156,7 @@ export class StageServer {
   async #handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     // If a file disappears while it's being streamed, abort only that response.
     response.on('pipe', (file) => file.once('error', () => response.destroy()))
-    isolatePage(response)
+    forbidFraming(response)
     const url = parseTarget(request.url ?? '/')
     if (url === undefined) {
       response.writeHead(400).end()
@@ -203,9 +210,13 @@ export class StageServer {
   /** Exchanges a valid `?key=` token for a cookie, and redirects to remove the token from the URL. */
   #signIn(request: IncomingMessage, response: ServerResponse, pathname: string, key: string): void {
     const isValidToken = key === this.#options.shared?.key
-    response
-      .writeHead(302, { location: pathname, ...(isValidToken ? { 'set-cookie': presenterCookie(request, key) } : {}) })
-      .end()
+    if (isValidToken) response.setHeader('set-cookie', presenterCookie(request, key))
+    if (isValidToken && request.headers.accept?.includes('text/html')) {
+      allowFraming(response) // The destination decides.
+      response.writeHead(200, { 'content-type': 'text/html', 'cache-control': 'no-store' }).end(redirectPage)
+    } else {
+      response.writeHead(302, { location: pathname }).end()
+    }
   }
 }
 

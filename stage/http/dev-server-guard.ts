@@ -2,7 +2,15 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { isLocalRequest } from './loopback-address.ts'
 import { sendText } from './router.ts'
-import { isNavigation, isolatePage, isSameOrigin, otherSiteRefusal, refuseUpgrade } from './same-origin.ts'
+import {
+  forbidFraming,
+  hasUnknownInitiator,
+  isNavigation,
+  isolateFromOpener,
+  isSameOrigin,
+  otherSiteRefusal,
+  refuseUpgrade,
+} from './same-origin.ts'
 
 const remoteRefusal = `This development server only answers its own computer, at localhost and without a proxy.
 To present to other devices, run: npx peerlab start --share`
@@ -26,11 +34,12 @@ export function guardDevServer(server: Server): void {
 
 /** Returns false if it has refused the request. */
 function admitRequest(request: IncomingMessage, response: ServerResponse): boolean {
-  isolatePage(response)
+  forbidFraming(response)
+  isolateFromOpener(response)
   const refusal = refusalOf(request)
   if (refusal === undefined) return true
   if (refusal === otherSiteRefusal && isLinkToPage(request)) {
-    // Another site's link reaches no route but the app's page, whose router reads the slide from the address bar.
+    // A link or a typed URL reaches no route but the app's page, whose router reads the slide from the address bar.
     request.url = '/'
     return true
   }
@@ -46,7 +55,7 @@ function admitUpgrade(request: IncomingMessage, socket: Duplex): boolean {
 
 function refusalOf(request: IncomingMessage): string | undefined {
   if (!isLocalRequest(request)) return remoteRefusal
-  return isSameOrigin(request) ? undefined : otherSiteRefusal
+  return isSameOrigin(request) && !hasUnknownInitiator(request) ? undefined : otherSiteRefusal
 }
 
 function isLinkToPage(request: IncomingMessage): boolean {

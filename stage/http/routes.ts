@@ -20,7 +20,7 @@ import { planFilesPath, presentationPath, privateRunHeader } from '../protocol/p
 import { serveRecording } from './recorded.ts'
 import { sendJson, sendNotFound, sendText, type Access, type Exchange, type Route } from './router.ts'
 import { parseJsonBody, readBody, RejectedRequestError } from './parse-request.ts'
-import { otherSiteRefusal } from './same-origin.ts'
+import { hasUnknownInitiator, otherSiteRefusal } from './same-origin.ts'
 import { audienceOrigin, notSharedRefusal } from './sharing.ts'
 import { lazyApps, pathOf, type Site } from './site.ts'
 import type { App, StageOptions } from '../stage-options.ts'
@@ -210,7 +210,8 @@ async function sendCodeToRun(exchange: Exchange, { options, labs }: Stage): Prom
     return presented === undefined ? await sendStarterCode(exchange, options) : sendLabCode(response, presented)
   }
   const current = await readLabCode(options.workspace, lab, options.bundleFile)
-  if (current !== undefined && !(privateRunHeader in request.headers)) labs.presented.record(lab, current)
+  const isForSlide = !(privateRunHeader in request.headers) && !hasUnknownInitiator(request)
+  if (current !== undefined && isForSlide) labs.presented.record(lab, current)
   sendLabCode(response, current)
 }
 

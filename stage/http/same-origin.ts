@@ -16,14 +16,35 @@ export function isSameOrigin({ headers }: IncomingMessage, publicOrigin?: string
   return origin === publicOrigin || (URL.canParse(origin) && new URL(origin).host === host)
 }
 
+/**
+ * Whether the browser names no site as the request's source. That's usually a typed URL or a bookmark, but Fetch Metadata
+ * keeps the value `none` through another site's redirect, and Chromium sends it with another site's prefetch. Neither can
+ * read the response, so {@link isSameOrigin} accepts them, but they mustn't cause a side effect.
+ */
+export function hasUnknownInitiator({ headers }: IncomingMessage): boolean {
+  return headers['sec-fetch-site'] === 'none'
+}
+
 /** Whether a browser is opening the URL as a page, which the site that linked to it can't read. */
 export function isNavigation({ method, headers }: IncomingMessage): boolean {
   return method === 'GET' && headers['sec-fetch-mode'] === 'navigate'
 }
 
-/** Keeps other sites from framing a page, and from changing its URL (and thus the slide) through a window handle. */
-export function isolatePage(response: ServerResponse): void {
+/** Keeps other sites from showing a page in a frame. */
+export function forbidFraming(response: ServerResponse): void {
   response.setHeader('content-security-policy', "frame-ancestors 'self'")
+}
+
+/** Undoes {@link forbidFraming}. */
+export function allowFraming(response: ServerResponse): void {
+  response.removeHeader('content-security-policy')
+}
+
+/**
+ * Keeps other sites from changing a page's URL (and thus the slide) through a window handle. Use it only for pages that
+ * can present or edit, because browsers then block a link from a sandboxed frame, even if the response is a redirect.
+ */
+export function isolateFromOpener(response: ServerResponse): void {
   // Over plain HTTP on a network, browsers ignore this header and log an error.
   if (isSecureContext(response.req)) response.setHeader('cross-origin-opener-policy', 'same-origin')
 }

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import type { ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import sirv from 'sirv'
 import { html } from '../../shared/html.ts'
@@ -8,6 +7,7 @@ import { scenarioPath, scenarioTag, stageTag } from '../protocol/messages.ts'
 import { isLocalRequest } from './loopback-address.ts'
 import { setParticipantCookie } from '../audience/phones.ts'
 import {
+  audienceTag,
   localStillsPath,
   offeredPlansTag,
   probeHeader,
@@ -16,6 +16,7 @@ import {
   slidesVersionName,
 } from '../protocol/presentation.ts'
 import { sendNotFound, type Exchange } from './router.ts'
+import { allowFraming, isolateFromOpener } from './same-origin.ts'
 import type { App, Presented, StageOptions } from '../stage-options.ts'
 
 /** Apps that are built when they're first requested. Each is served at `/<name>/`. */
@@ -50,6 +51,7 @@ export class Site {
     const { request, response, pathname, isPresenter } = exchange
     const built = probeHeader in request.headers ? '<head>' : await this.#pageOf('decks', exchange)
     if (built === undefined) return
+    isolateFromOpener(response)
     setParticipantCookie(request, response)
     const { entry, scenario, offeredPlans, shared, siteUrl } = this.#options
     const { shows = '', page: presentation } = this.#presented()
@@ -57,6 +59,7 @@ export class Site {
     if (scenario !== undefined) tags.push(metaTag('name', scenarioTag, scenarioPath))
     if (isPresenter && offeredPlans !== undefined)
       tags.push(metaTag('name', offeredPlansTag, [...offeredPlans.keys()].join(' ')))
+    if (!isPresenter && shared !== undefined) tags.push(metaTag('name', audienceTag, ''))
     if (isLocalRequest(request)) tags.push(metaTag('property', 'slidev:entry', entry))
     else if (shared === undefined) tags.push(metaTag('name', proxiedTag, ''))
     if (siteUrl !== undefined) tags.push(html`<link rel="canonical" href="${siteUrl}" />`.text)
@@ -71,6 +74,7 @@ export class Site {
     const { response } = exchange
     const built = await this.#pageOf('practice', exchange)
     if (built === undefined) return
+    isolateFromOpener(response)
     const page = built.replace('<head>', () => `<head>${metaTag('name', workspaceIdName, workspaceId)}`)
     response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }).end(page)
   }
@@ -90,10 +94,7 @@ export class Site {
     const file = this.#presented().page?.files.get(pathname.slice(`/${planFilesPath}`.length))
     if (file === undefined) return sendNotFound(response)
     // The sandbox keeps an SVG file from running scripts if it's opened as a page. It would also block a download.
-    if (file.type.startsWith('image/')) {
-      response.setHeader('content-security-policy', 'sandbox')
-      response.removeHeader('cross-origin-opener-policy') // Browsers don't open a sandboxed page that has one.
-    }
+    if (file.type.startsWith('image/')) response.setHeader('content-security-policy', 'sandbox')
     const headers = { 'cache-control': 'max-age=31536000, immutable', 'x-content-type-options': 'nosniff' }
     response.writeHead(200, { 'content-type': file.type, ...headers }).end(file.bytes)
   }
@@ -143,10 +144,6 @@ export class Site {
 export function pathOf(app: App): string {
   if (app === 'decks') return '/'
   return app === 'stills' ? `/${localStillsPath}` : `/${app}/`
-}
-
-function allowFraming(response: ServerResponse): void {
-  response.removeHeader('content-security-policy')
 }
 
 function metaTag(attribute: 'name' | 'property', key: string, content: string): string {

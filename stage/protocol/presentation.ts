@@ -31,6 +31,9 @@ export const probeHeader = 'peerlab-probe'
 /** A meta tag that marks a page that an unshared server sent through a proxy, so that it can say why it can't present. */
 export const proxiedTag = 'peerlab:proxied'
 
+/** A meta tag that marks a page that was sent without the presenter's cookie, and so lacks a plan's notes. */
+export const audienceTag = 'peerlab:audience'
+
 /** A request for a lab's code has this header if it isn't for a slide, so the audience mustn't get that version. */
 export const privateRunHeader = 'peerlab-private-run'
 

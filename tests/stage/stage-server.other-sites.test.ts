@@ -19,12 +19,14 @@ afterAll(() => room.close())
 
 test.each([
   ['/presenter/3', "frame-ancestors 'self'", 'same-origin'],
-  ['/embed/', null, 'same-origin'],
-  ['/read/', null, 'same-origin'],
-  ['/practice/', null, 'same-origin'],
+  ['/phone/', "frame-ancestors 'self'", null],
+  ['/embed/', null, null],
+  ['/read', "frame-ancestors 'self'", null],
+  ['/read/', null, null],
+  ['/practice/', null, null],
   [`/${planFilesPath}logo.svg`, 'sandbox', null],
 ])('%s has the content policy %s and the opener policy %s', async (path, contentPolicy, openerPolicy) => {
-  const { headers } = await fetch(room.url + path)
+  const { headers } = await fetch(room.url + path, { redirect: 'manual' })
   expect(headers.get('content-security-policy')).toBe(contentPolicy)
   expect(headers.get('cross-origin-opener-policy')).toBe(openerPolicy)
 })

@@ -2,6 +2,7 @@ import type { Plugin, Rolldown } from 'vite'
 import { withHead } from '../../../shared/page-head.ts'
 import { pageFile, pathToRoot } from '../addresses.ts'
 import { footerHtml } from '../footer.ts'
+import { framedLinksScript } from '../framed-links.ts'
 import { strings } from '../strings.ts'
 import { chapterPicture } from './chapter-picture.ts'
 import { listPages } from './list-pages.ts'
@@ -17,7 +18,8 @@ export function pagesPlugin(renderer: Renderer | undefined): Plugin {
   return {
     name: 'peerlab:pages',
     enforce: 'post',
-    transformIndexHtml: (html) => html.replace('</body>', `${footerHtml}</body>`),
+    transformIndexHtml: (html) =>
+      html.replace('</title>', `</title>${framedLinksScript}`).replace('</body>', `${footerHtml}</body>`),
     async generateBundle(_options, bundle) {
       const index = bundle['index.html']
       if (index?.type !== 'asset') return

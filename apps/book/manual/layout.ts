@@ -5,6 +5,7 @@
 import { siteImage, withHead } from '../../../shared/page-head.ts'
 import { siteMenuHtml, siteMenuLabel } from '../../../ui/page/site-menu.ts'
 import { footerHtml } from '../footer.ts'
+import { framedLinksScript } from '../framed-links.ts'
 import { strings } from '../strings.ts'
 import { upFrom } from './links.ts'
 import { escapeHtml } from './markdown.ts'
@@ -82,6 +83,7 @@ function documentHtml(page: Pick<Page, 'path' | 'title' | 'summary'>, body: stri
 <title></title>
 <link rel="icon" href="${icon}">
 <script>${headScript}${redirectScript(page.path)}</script>
+${framedLinksScript}
 <link rel="stylesheet" href="${manual}${styleSheet}">
 </head>
 <body>

@@ -78,6 +78,15 @@ test('all windows follow the projector, and a window that joins late syncs witho
   await expectAllAt(3)
 })
 
+test("the key's link gets the presenter's page at once when it's clicked on another site", async () => {
+  const page = await browser.newPage()
+  await page.setContent(`<a href="http://localhost:${port}/?key=${key}#/presenter">Remote</a>`)
+  const [request] = await Promise.all([page.waitForRequest(`http://localhost:${port}/`), page.click('a')])
+  expect(await request.headerValue('cookie')).toBe(`peerlab-${port}=${key}`)
+  await page.waitForURL(/#\/presenter\//)
+  await page.close()
+})
+
 test('a participant cannot change the shared slide, demo, or votes, even with forged messages', async () => {
   await first!.keyboard.press('ArrowLeft')
   await eventually(() => slideNumber(first!)).toBe(2)

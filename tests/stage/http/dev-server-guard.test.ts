@@ -26,6 +26,7 @@ test.each<[client: string, headers: OutgoingHttpHeaders, answer: string]>([
   ['another site', { origin: 'https://other.example' }, otherSite],
   ['a sandboxed frame', { origin: 'null' }, otherSite],
   ["another port's script tag", { 'sec-fetch-site': 'same-site' }, otherSite],
+  ['a request that names no site', { 'sec-fetch-site': 'none' }, otherSite],
   ["another site's frame", { ...linkHeaders, 'sec-fetch-dest': 'iframe' }, otherSite],
   ['a rebound domain', { host: 'other.example', origin: 'http://other.example' }, remote],
   ['a link through a proxy', { ...linkHeaders, 'x-forwarded-for': '192.0.2.1' }, remote],
@@ -42,8 +43,10 @@ test.each([
   ['GET', '/@server-ref/nav', otherSite],
   ['GET', '/slides.md', otherSite],
   ['POST', '/3', otherSite],
-])("another site's link or form gets only the app's page: %s %s", async (method, path, answer) => {
-  expect(await sendRequest((await serve()) + path, linkHeaders, method)).toBe(answer)
+])("a link, a form, a typed URL, or a prefetch gets only the app's page: %s %s", async (method, path, answer) => {
+  const url = (await serve()) + path
+  expect(await sendRequest(url, linkHeaders, method)).toBe(answer)
+  expect(await sendRequest(url, { ...linkHeaders, 'sec-fetch-site': 'none' }, method)).toBe(answer)
 })
 
 test('forbids frames and window handles from other sites', async () => {

@@ -57,6 +57,7 @@ describe.each([
       const own = await fetch(room.url + path, { headers: { cookie: room.presenterCookie } })
       expect(await own.text()).toContain(`<meta name="${workspaceIdName}" content="mine">`)
       expect(own.headers.get('content-security-policy')).toBe("frame-ancestors 'self'")
+      expect(own.headers.get('cross-origin-opener-policy')).toBe('same-origin')
       const proxied = await fetch(room.url + path, { headers: { via: 'tunnel' } })
       const remotePage = `<head><meta name="${remotePageName}" content=""></head>`
       expect(await proxied.text()).toBe(isShared ? '<head></head>' : remotePage)

@@ -155,6 +155,8 @@ test('the audience gets only the version that the presenter last ran on a slide'
   const headers = { cookie: session.presenterCookie, [privateRunHeader]: '1' }
   const inPlayground = await fetch(`${session.url}/${labCodePath(lab)}`, { headers })
   expect(await inPlayground.text()).toContain('second edit')
+  // Another site's redirect looks like a typed URL.
+  await fetch(inPlayground.url, { headers: { cookie: session.presenterCookie, 'sec-fetch-site': 'none' } })
   expect(await audienceCode()).toContain('first edit')
   expect(await audienceCode()).not.toContain('second edit')
 
