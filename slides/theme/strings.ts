@@ -223,6 +223,7 @@ export const strings = {
   serverDown: 'The server isn’t responding, so other screens aren’t following you.',
   serverDownFix: 'Check the network, or run the same start command again. The session will resume.',
   reconnecting: 'Server unreachable. Reconnecting…',
+  notesPending: 'The notes haven’t loaded yet.',
   tabs: { notes: 'Notes', slide: 'Slide', audience: 'Audience' },
   openQuestions: (questions: number) => count(questions, 'question'),
   notShared: 'To let the audience vote and ask questions, start the slides with --share.',

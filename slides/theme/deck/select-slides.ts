@@ -43,7 +43,7 @@ export function selectSlides(router: Router): void {
     const meta = {
       ...route.meta,
       ...(shown.changes?.clicks !== undefined && { clicks: shown.changes.clicks }),
-      slide: info,
+      slide: shallowReactive(info), // The notes can arrive after the slide has rendered.
     }
     return { ...route, no, meta: shallowReactive(meta) as typeof route.meta }
   })

@@ -16,6 +16,7 @@ import { joinRoom } from '../../../ui/room/room-state.ts'
 import { isServed, presentationId } from '../../../ui/room/served.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
 import { reloadAfterOutage } from '../deck/reload-after-outage.ts'
+import { reloadAfterSignIn } from '../deck/reload-after-sign-in.ts'
 import { reloadOnNewSlides } from '../deck/reload-on-new-slides.ts'
 import { selectSlides } from '../deck/select-slides.ts'
 import { slidevHost } from '../deck/slidev-host.ts'
@@ -33,6 +34,7 @@ export default defineAppSetup(async ({ app, router }) => {
   // Slidev's dev server shows the deck as written, unless a module or workshop was selected.
   if (presentationId !== '' || import.meta.hot === undefined) selectSlides(router)
   loadNotes(router)
+  reloadAfterOutage()
   // The playground starts a run immediately, and any slide may look up a custom scenario.
   if (/\/playground\b/.test(location.href) || hasCustomScenarios()) await loadSimulator()
   blurAfterPointerUse()
@@ -45,9 +47,10 @@ export default defineAppSetup(async ({ app, router }) => {
   const ownState = sessionMap(`peerlab.own-state:${chosenPlan ?? presentationId}`)
   await joinRoom(watchAlone(isServed ? connectToStage : connectWindows, wantsCaptions, ownState))
   reloadOnNewSlides()
-  reloadAfterOutage()
   // Slidev's dev server keeps an author's windows in sync on its own.
   if (isServed && import.meta.hot === undefined) await syncSlidePosition(router)
+  // A link's slide has now reached the session, which the window follows after a reload.
+  reloadAfterSignIn()
   // Preload the simulator and its views so that jumping to a demo is fast. Wait until the first slide has been painted,
   // so that we don't delay it.
   new MutationObserver((_changes, observer) => {
