@@ -10,12 +10,13 @@ const beforeLeadingDot = /(?<=['"`}\n\r\u2028\u2029])(?=\\?\.|\\(?:x2e|u002e|u\{
 const padding = '\v'
 
 /**
- * Returns an error for each `require()` or `import()` of a computed path, without touching the disk.
+ * Returns an error for each `require()` or `import()` of a computed path.
  *
  * If such a path starts with `./` or `../`, esbuild expands it as a glob and searches the disk, without asking a plugin
  * (https://esbuild.github.io/api/#glob). It reports any other computed path. So we bundle a copy of the file in which no
  * string starts with a dot, and leave it to esbuild to recognize every way of writing the call. Code that sets out to
- * tell the copy from the original can still get past this, so the bundler also checks its inputs.
+ * tell the copy from the original can still get past this, and make either build search the disk, so the bundler also
+ * checks its inputs. SECURITY.md says what such code can learn.
  *
  * @param options The real build's options, so that both parse the file in the same way.
  */
@@ -24,7 +25,7 @@ export async function findComputedImports(
   text: string,
   options: BuildOptions,
 ): Promise<PartialMessage[]> {
-  // Without a `resolveDir`, esbuild doesn't look for any imported file.
+  // Without a `resolveDir`, esbuild doesn't resolve a literal path. It still expands a glob, from the working directory.
   const stdin = { contents: text.replace(beforeLeadingDot, padding), sourcefile: name, loader: 'default' } as const
   const { errors } = await build({ ...options, stdin, sourcemap: false, logOverride: diagnostics }).catch(
     (error: BuildFailure) => error,
