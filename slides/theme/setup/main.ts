@@ -12,7 +12,7 @@ import { connectWindows } from '../../../ui/room/connect-windows.ts'
 import { syncSlidePosition } from '../deck/sync-slide-position.ts'
 import { blurAfterPointerUse } from '../deck/blur-after-pointer-use.ts'
 import { chosenPlan } from '../../../ui/room/offered-plans.ts'
-import { joinRoom } from '../../../ui/room/room-state.ts'
+import { joinRoom, room } from '../../../ui/room/room-state.ts'
 import { isServed, presentationId } from '../../../ui/room/served.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
 import { reloadAfterOutage } from '../deck/reload-after-outage.ts'
@@ -61,6 +61,8 @@ export default defineAppSetup(async ({ app, router }) => {
         void loadSimulator()
         void import('../../../ui/demo/Demo.vue')
         void loadViews()
+        // The toolbar's Presenter Mode button has to work while the server is down.
+        if (isServed && room.leads.value) void import('../presenter/PresenterView.vue')
       }),
     )
   }).observe(document, { childList: true, subtree: true })
