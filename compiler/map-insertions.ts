@@ -1,4 +1,4 @@
-import type { Insertion } from './syntax-tree.ts'
+import type { Insertion, Shift } from './syntax-tree.ts'
 
 const base64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
@@ -25,6 +25,29 @@ export function mapInsertions(source: string, insertions: readonly Insertion[]):
     shift += text.length
   }
   return lines.map((segments) => segments.join(',')).join(';')
+}
+
+/** Updates a source map after `withInsertions` has edited its generated code. Inserted text maps to the code at its position. */
+export function shiftColumns<T extends { readonly mappings: string }>(map: T, shifts: readonly Shift[]): T {
+  const lines = map.mappings.split(';')
+  for (const [line, shiftsInLine] of Map.groupBy(shifts, (shift) => shift.line)) {
+    let column = 0
+    let next = 0
+    // A segment's first number is its generated column, relative to the previous segment's.
+    lines[line] = (lines[line] ?? '').replace(/([g-z\d+/]*[A-Za-f])([^,]*)/g, (_, first: string, rest: string) => {
+      let distance = fromVlq(first)
+      column += distance
+      for (; next < shiftsInLine.length && shiftsInLine[next]!.column < column; next++)
+        distance += shiftsInLine[next]!.length
+      return toVlq(distance) + rest
+    })
+  }
+  return { ...map, mappings: lines.join(';') }
+}
+
+/** Ignores the sign bit, because generated columns never decrease. */
+function fromVlq(digits: string): number {
+  return [...digits].reduceRight((value, digit) => 32 * value + (base64.indexOf(digit) % 32), 0) >> 1
 }
 
 function toVlq(value: number): string {

@@ -4,6 +4,13 @@ import type { AnyNode, Function as FunctionNode, Node, Pattern, Position } from 
 /** A source map attributes the text to `origin`, or else to the place where it's inserted. */
 export type Insertion = readonly [offset: number, text: string, origin?: Position | undefined]
 
+/** The zero-based position of an insertion in the unedited source, and the length of its text. */
+export interface Shift {
+  readonly line: number
+  readonly column: number
+  readonly length: number
+}
+
 export type Loop = Extract<AnyNode, { readonly type: `${'For' | 'ForIn' | 'ForOf' | 'While' | 'DoWhile'}Statement` }>
 
 /** JavaScript's line terminators, which source maps and stack traces also count. */
@@ -38,19 +45,26 @@ export function instrumentLoops(program: AnyNode, probeFor: (loop: Loop) => Loop
  * Insertions at the same offset keep their order.
  *
  * @param isExcluded Whether to leave a zero-based line unchanged.
+ * @param shifts Collects the insertions that were made, in source order, for `shiftColumns`.
  */
 export function withInsertions(
   source: string,
   insertions: readonly Insertion[],
   isExcluded?: (line: number) => boolean,
+  shifts?: Shift[],
 ): string {
   let edited = ''
   let copiedUpTo = 0
   let line = 0
+  let column = 0
   for (const [offset, text] of insertions.toSorted(([a], [b]) => a - b)) {
     const before = source.slice(copiedUpTo, offset)
-    line += before.split(lineTerminator).length - 1
-    edited += isExcluded?.(line) ? before : before + text
+    const lines = before.split(lineTerminator)
+    line += lines.length - 1
+    column = lines.length === 1 ? column + before.length : lines.at(-1)!.length
+    const inserted = isExcluded?.(line) ? '' : text
+    shifts?.push({ line, column, length: inserted.length })
+    edited += before + inserted
     copiedUpTo = offset
   }
   return edited + source.slice(copiedUpTo)

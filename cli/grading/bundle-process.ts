@@ -6,6 +6,8 @@ import { SourceMap } from 'node:module'
 import { transform } from 'esbuild'
 import { bundleScript, type LabScript } from '../../compiler/labs/bundle.ts'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
+import { shiftColumns } from '../../compiler/map-insertions.ts'
+import type { Shift } from '../../compiler/syntax-tree.ts'
 import { countSteps } from './count-steps.ts'
 
 export type BundleResponse = { readonly script: LabScript } | { readonly problem: string }
@@ -39,7 +41,9 @@ async function handleRequest({ folder: dir, file, isCounted }: BundleRequest): P
       const entry = sources.findEntry(line, Infinity)
       return 'originalSource' in entry ? entry.originalSource : ''
     }
-    return { script: { code: countSteps(code, (line) => uncountedSources.test(sourceOf(line))), map } }
+    const shifts: Shift[] = []
+    const counted = countSteps(code, (line) => uncountedSources.test(sourceOf(line)), shifts)
+    return { script: { code: counted, map: shiftColumns(map, shifts) } }
   } catch (error) {
     if (error instanceof LabProblem) return { problem: error.message }
     throw error

@@ -1,21 +1,34 @@
 import { parse, type AnyNode } from 'acorn'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
-import { instrumentLoops, isFunction, walk, withInsertions, type Insertion } from '../../compiler/syntax-tree.ts'
+import {
+  instrumentLoops,
+  isFunction,
+  walk,
+  withInsertions,
+  type Insertion,
+  type Shift,
+} from '../../compiler/syntax-tree.ts'
 import { stepCounterName } from './sandbox/step-name.ts'
 
 /**
  * Instruments a script with a counter call at the start of every function, initializer, and loop iteration, so that the
- * step limit is the same on every machine. Line numbers don't change, which keeps the source map valid.
+ * step limit is the same on every machine.
  *
  * @param isExcluded Whether to leave a zero-based line uninstrumented.
+ * @param shifts Collects the counters' positions, because they move the columns in the script's source map.
  */
-export function countSteps(code: string, isExcluded?: (line: number) => boolean): string {
+export function countSteps(code: string, isExcluded?: (line: number) => boolean, shifts?: Shift[]): string {
   if (/ǂ|\\u01c2|\\u\{0*1c2\}/i.test(code))
     throw new LabProblem(`the character ${stepCounterName} is reserved by the grader, so use a different name`)
   const program = parse(code, { ecmaVersion: 'latest' })
   const inLoops = instrumentLoops(program, () => ({ perIteration: `${stepCounterName}();` }))
   // Expressions go first, because one that ends a statement has to close before the statement does.
-  return withInsertions(code, [...instrumentFunctions(program), ...inLoops, ...rebindInWith(program)], isExcluded)
+  return withInsertions(
+    code,
+    [...instrumentFunctions(program), ...inLoops, ...rebindInWith(program)],
+    isExcluded,
+    shifts,
+  )
 }
 
 function instrumentFunctions(program: AnyNode): Insertion[] {

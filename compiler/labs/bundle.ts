@@ -14,6 +14,8 @@ import {
   type Plugin,
 } from 'esbuild'
 import { fileKinds } from '../../shared/file-limits.ts'
+import { shiftColumns } from '../map-insertions.ts'
+import type { Shift } from '../syntax-tree.ts'
 import { findComputedImports } from './computed-imports.ts'
 import { exposeState, exposeStateToDebugger } from './expose-state.ts'
 import { followLinks } from './follow-links.ts'
@@ -71,7 +73,9 @@ export async function bundleLab(dir: string, file: string): Promise<Bundle> {
 /** Bundles a lab as a self-contained script, for a realm that has no module loader. */
 export async function bundleScript(dir: string, file: string): Promise<LabScript> {
   const { code, map } = await bundlePlainScript(dir, file)
-  return { code: exposeState(code, `${labNamespace}:`), map }
+  const shifts: Shift[] = []
+  const exposed = exposeState(code, `${labNamespace}:`, shifts)
+  return { code: exposed, map: shiftColumns(map, shifts) }
 }
 
 /** Returns the same code as {@link bundleScript}, along with the debugger's copy. */

@@ -1,7 +1,7 @@
 import { parse, type AnyNode, type Class, type Comment, type Pattern, type Program } from 'acorn'
 import { findClosures, type Closure } from './find-closures.ts'
 import { markPromises } from './mark-promises.ts'
-import { namesIn, walk, withInsertions, type Insertion } from '../syntax-tree.ts'
+import { namesIn, walk, withInsertions, type Insertion, type Shift } from '../syntax-tree.ts'
 import { traceClosures } from './trace-closures.ts'
 
 /**
@@ -20,14 +20,14 @@ const captureFunction = 'peerlab$capture'
 
 /**
  * Adds methods that let `Subject.inspect` read `#private` fields, the module's variables, and the variables of closures.
- * The code never calls them itself, and we never insert a line break, so source maps still point to the right lines.
+ * The code never calls them itself. We never insert a line break, but a source map's columns need `shifts`.
  * This also applies {@link markPromises}, to save parsing the code twice.
  *
  * @param code JavaScript: either one compiled file, or an esbuild bundle.
  * @param sourcePrefix For a bundle, the start of the comments that esbuild puts above the student's files.
  */
-export function exposeState(code: string, sourcePrefix?: string): string {
-  return instrument(code, sourcePrefix, captureClosures)
+export function exposeState(code: string, sourcePrefix?: string, shifts?: Shift[]): string {
+  return instrument(code, sourcePrefix, captureClosures, shifts)
 }
 
 /** Like {@link exposeState}, but covers every closure. The result needs the registry that `traceClosures` describes. */
@@ -37,10 +37,15 @@ export function exposeStateToDebugger(code: string, sourcePrefix?: string): stri
 
 type ExposeClosures = (statements: readonly AnyNode[]) => Insertion[]
 
-function instrument(code: string, sourcePrefix: string | undefined, exposeClosures: ExposeClosures): string {
+function instrument(
+  code: string,
+  sourcePrefix: string | undefined,
+  exposeClosures: ExposeClosures,
+  shifts?: Shift[],
+): string {
   if (code.includes(variablesFunction)) return code
   try {
-    return withInsertions(code, findInsertions(code, sourcePrefix, exposeClosures))
+    return withInsertions(code, findInsertions(code, sourcePrefix, exposeClosures), undefined, shifts)
   } catch (error) {
     // Leave invalid syntax and excessive nesting for the runtime to report, since its error messages are better.
     if (error instanceof SyntaxError || error instanceof RangeError) return code

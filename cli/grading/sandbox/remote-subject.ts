@@ -19,6 +19,7 @@ import {
   type Subject,
   type SubjectFailure,
 } from '@peerlab/engine/judging'
+import { hideCounters } from './hide-counters.ts'
 import { ChannelViolation } from './line-channel.ts'
 import { parseSize, parseState } from './parse-state.ts'
 import { deserialize, serialize } from './serialize.ts'
@@ -160,7 +161,7 @@ export class RemoteSubject implements Subject {
     if (!this.#nodes.has(node)) return undefined
     const responseText = this.#send(`${operation} ${node} ${node}`, 'while its state was being inspected')
     try {
-      return (deserialize(responseText) as { readonly value?: unknown }).value
+      return (deserialize(hideCounters(responseText)) as { readonly value?: unknown }).value
     } catch {
       return undefined
     }
@@ -186,7 +187,7 @@ export class RemoteSubject implements Subject {
       const response = deserialize(responseText) as Readonly<Record<string, unknown>>
       if (typeof response['printed'] === 'string') {
         const printed = response['printed'].slice(0, maxPrintedChars)
-        this.#options.onPrint(printed, `,"printed":${JSON.stringify(printed)}`.length)
+        this.#options.onPrint(hideCounters(printed), `,"printed":${JSON.stringify(printed)}`.length)
       }
       if (typeof response['steps'] === 'number') this.#options.onSteps?.(response['steps'])
       const tracing = readTracing?.(response, responseText.length)
@@ -218,7 +219,7 @@ export class RemoteSubject implements Subject {
     const { name, message, stack, invalid } = error as Partial<Record<string, unknown>>
     return {
       name: toSingleLine(name, 100),
-      message: toSingleLine(message, 2000),
+      message: hideCounters(toSingleLine(message, 2000)),
       ...(invalid !== undefined && { invalid: parseInvalidData(invalid) }),
       ...(typeof stack === 'string' ? { stack: this.#mapStack(stack.slice(0, 8000)) } : {}),
     }

@@ -24,6 +24,27 @@ test('an await in a helper is reported with its line', async () => {
   expect(await failureOf('00-hello', 'answer', code)).toMatch(/left a promise pending.*hello\.ts:3/)
 })
 
+// The bundle has each of these on one line, where inserted code moves the columns.
+test.each([
+  ['a default value', '((a = one,\n b = none.x,\n c = one) => c)()'],
+  ['an arrow function', '[1].map((a) => a).map((a) => a)\n .map(() => none.x)\n .map((a) => a)'],
+  ['a promise chain', 'Promise.resolve()\n .then(String)\n .catch(String)'],
+])('an error in %s is reported with its own line', async (_place, statement) => {
+  const code = `let one = 1, none\nexport class Hello { onMessage() { ${statement} } }`
+  expect(/hello\.ts:\d+/.exec((await failureOf('00-hello', 'answer', code))!)![0]).toBe('hello.ts:3')
+})
+
+test.each([
+  ['const { x: [a] = one } = this', 'TypeError: one is not iterable'],
+  [
+    'class A extends ((a = one) => (a + 1) * 2) {}',
+    'TypeError: Class extends value (a = one) => (a + 1) * 2 is not a constructor or null',
+  ],
+])("the error from %s quotes the student's code without the step counter", async (statement, error) => {
+  const code = `let one = 1\nexport class Hello { onMessage() { ${statement} } }`
+  expect(/TypeError.*(?=, at hello)/.exec((await failureOf('00-hello', 'answer', code))!)![0]).toBe(error)
+})
+
 test.each([
   ['(async () => await (1))()', false],
   ['(async () => { for await (const _ of []); })()', false],
