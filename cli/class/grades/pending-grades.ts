@@ -50,7 +50,7 @@ export function pendingGrade(inputs: PendingInputs): PendingGrade | undefined {
   const isUntimed = ({ lab }: CountedWork): boolean => inputs.untimed.some((each) => each.lab === lab)
   const unclearLabs = due.filter((each) => mayBeElsewhere(each) || isUntimed(each)).map(({ lab }) => lab)
   if (aboutTime !== undefined) {
-    const advice = inputs.untimed.flatMap((each) => describeUntimed(each, inputs.settings))
+    const advice = inputs.untimed.flatMap((each) => describeUntimed(each, inputs.work, inputs.settings))
     return { question, unclearLabs, timeAdvice: [...new Set(advice)] }
   }
   return unclearLabs.length === 0 ? { question } : { question, unclearLabs }

@@ -44,7 +44,7 @@ export interface Review {
 /** Its `labSubmissions` include the earlier versions. */
 interface ReviewInputs extends StudentInputs {
   readonly report: (submission: string, lab: string) => LabReport | undefined
-  readonly settings: Pick<ClassSettings, 'timeZone' | 'anyway'>
+  readonly settings: Pick<ClassSettings, 'timeZone' | 'anyway' | 'rules'>
   readonly assess: (work: LabSubmission) => VersionScore
 }
 
@@ -67,7 +67,7 @@ function reviewLab(student: Student, grade: LabGrade, work: CountedWork, inputs:
   if (points === null || byHand !== undefined) return []
   const doubts = inputs.untimed
     .filter((each) => each.lab === lab)
-    .flatMap((each) => describeUntimed(each, inputs.settings))
+    .flatMap((each) => describeUntimed(each, inputs.work, inputs.settings))
   if (doubts.length > 0)
     return [{ student, lab, grade, reasons: [...new Set(doubts)], isQuestion: true, needsTime: true }]
   if (isFull) return []
@@ -95,7 +95,7 @@ function reviewTimes(
 ): Review[] {
   if (grade.points === null || grade.byHand !== undefined) return []
   return timeNotes.map((note) => {
-    const reasons = describeTimeNote(note, settings.timeZone)
+    const reasons = describeTimeNote(note, settings)
     const uploadIds = note.kind === 'stale' ? [uploadId(note.work)] : []
     return { student, lab, grade, reasons, isQuestion: false, timeKey: noteKey(note), uploadIds }
   })

@@ -1,4 +1,5 @@
 /** Finds the doubtful times that grading today's files alone wouldn't reveal. We can't tell a slip from a resubmission. */
+import { formatCount } from '../../shared/format.ts'
 import { setTimeOption, uploadId } from '../history/upload-ids.ts'
 import { dayMs } from '../roster/timestamps.ts'
 import { uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
@@ -6,12 +7,13 @@ import { isFlaggedLate } from '../submissions/platform-names.ts'
 import { formerTimes, isGiven, isTyped, timeOf, unknownTime } from '../submissions/upload.ts'
 import { describeTime } from '../term/format-time.ts'
 import type { ClassSettings } from './class-settings.ts'
+import { mayHaveGainedHelper } from './lab-program.ts'
 
 export interface TimeNote {
   /**
    * The time that counts has replaced an earlier one (`changed`) or an earlier file date (`predated`), is after the run
    * that read the code (`future`), keeps a better version from counting (`overwritten`), can't be checked because the
-   * files have another upload's time (`stale`), first came with other code (`inherited`), or is before the deadline
+   * files have another upload's time (`stale`), first came with another upload (`inherited`), or is before the deadline
    * although Canvas marks the upload as late (`flagged`).
    */
   readonly kind: 'changed' | 'predated' | 'future' | 'overwritten' | 'stale' | 'inherited' | 'flagged'
@@ -20,6 +22,11 @@ export interface TimeNote {
   readonly at: number
   /** The time in the files, the replaced time, the time at which we read the code, or the deadline. */
   readonly otherAt: number
+}
+
+export interface ScoredTimeNote extends TimeNote {
+  /** What the upload would earn at `otherAt`, without late days. */
+  readonly otherScore: number
 }
 
 interface NoteInputs {
@@ -31,12 +38,16 @@ interface NoteInputs {
 }
 
 /** Tries every number of late days, because a time that saves one can raise another assignment's grade. */
-export function findTimeNotes(inputs: NoteInputs): TimeNote[] {
+export function findTimeNotes(inputs: NoteInputs): ScoredTimeNote[] {
   const { late, rules } = inputs.settings
   if (late === null || inputs.versions.every((work) => isUndisputed(work, inputs.labTime(work)))) return []
   const budgets = Array.from({ length: (rules?.freeDays ?? 0) + 1 }, (_, days) => days)
   const notes = budgets.flatMap((days) => findNotesWith(days, inputs))
-  return [...new Map(notes.map((note) => [noteKey(note), note])).values()]
+  const distinct = new Map(notes.map((note) => [noteKey(note), note]))
+  return Array.from(distinct.values(), (note) => ({
+    ...note,
+    otherScore: inputs.scoreAt(note.work, { at: note.otherAt, from: 'roster' }, 0),
+  }))
 }
 
 /** Has the same value in every run that makes the same note. */
@@ -47,8 +58,10 @@ export function noteKey({ kind, work, at, otherAt }: TimeNote): string {
 }
 
 /** Tells the instructor what we found, and then how to change it. */
-export function describeTimeNote(note: TimeNote, timeZone: string | undefined): string[] {
-  const { kind, work, at, otherAt } = note
+export function describeTimeNote(
+  { kind, work, at, otherAt, otherScore }: ScoredTimeNote,
+  { timeZone, rules }: Pick<ClassSettings, 'timeZone' | 'rules'>,
+): string[] {
   const time = describeTime(at, timeZone)
   if (kind === 'flagged') {
     const step = work.isArchived
@@ -60,15 +73,19 @@ export function describeTimeNote(note: TimeNote, timeZone: string | undefined): 
     ]
   }
   const { former, inheritedAt } = timeOf(work)
-  if (['changed', 'predated', 'inherited'].includes(kind) && former?.at === otherAt && inheritedAt === otherAt) {
+  const isFormerTime = kind === 'changed' || kind === 'predated'
+  const isTimeBeforeRepair = kind === 'inherited' && former?.at === otherAt && inheritedAt === otherAt
+  const points = `${formatCount(otherScore, 'points')}${rules?.freeDays ? ' without late days' : ''}`
+  const restoreStep = `it earns ${points}: grade again with ${setTimeOption(work, otherAt, timeZone)}`
+  if ((isFormerTime || isTimeBeforeRepair) && mayHaveGainedHelper(work)) {
     return [
-      `"${uploadName(work)}" counts as submitted at ${time}, but its code is also stored without its helper, at ${describeTime(otherAt, timeZone)}`,
-      `if that upload already had the helper, grade again with ${setTimeOption(work, otherAt, timeZone)}`,
+      `"${uploadName(work)}" counts as submitted at ${time} instead of ${describeTime(otherAt, timeZone)}, and Peerlab can't tell whether the student added a helper or only the time changed`,
+      `if the first upload already had every helper, ${restoreStep}`,
     ]
   }
   if (kind === 'inherited') {
     return [
-      `"${uploadName(work)}" counts as submitted at ${time}, but that time first came with earlier code`,
+      `"${uploadName(work)}" counts as submitted at ${time}, but that time first came with an earlier upload`,
       `if this code was submitted later, grade again with ${setTimeOption(work)}`,
     ]
   }
@@ -81,7 +98,7 @@ export function describeTimeNote(note: TimeNote, timeZone: string | undefined): 
   if (kind === 'changed') {
     return [
       `the time of "${uploadName(work)}" changed from ${describeTime(otherAt, timeZone)} to ${time}, but its code didn't`,
-      `if the first time was right for this code, grade again with ${setTimeOption(work, otherAt, timeZone)}`,
+      `if the first time was right for this code, ${restoreStep}`,
     ]
   }
   if (kind === 'stale') {

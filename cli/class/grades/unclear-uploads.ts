@@ -6,6 +6,7 @@ import { timeOf } from '../submissions/upload.ts'
 import { describeTime } from '../term/format-time.ts'
 import type { ClassSettings } from './class-settings.ts'
 import type { CountedWork } from './counted-work.ts'
+import { haveSameProgram, mayHaveGainedHelper } from './lab-program.ts'
 import type { UploadOrder } from './upload-times.ts'
 
 export const missingSubmissionQuestion =
@@ -20,6 +21,7 @@ export function timeQuestion(work: readonly CountedWork[], untimed: readonly Lab
 /** Tells the instructor which upload needs a time, and then how to give it one. */
 export function describeUntimed(
   upload: LabSubmission,
+  work: readonly CountedWork[],
   { timeZone, anyway }: Pick<ClassSettings, 'timeZone' | 'anyway'>,
 ): string[] {
   const name = `"${fullLine(uploadName(upload))}"`
@@ -32,9 +34,11 @@ export function describeUntimed(
         : `grade again with ${setTimeOption(upload)}, or leave that version out with --anyway`,
     ]
   }
+  const { versions = [] } = work.find(({ lab }) => lab === upload.lab) ?? {}
+  const mayBeKnown = mayHaveGainedHelper(upload) || versions.some((each) => haveSameProgram(each, upload))
   return [
-    `${name} has new code, but its time is still an earlier upload's, so update the time in the assignment's roster`,
-    `if that time is right, as when you repaired the file, grade again with ${setTimeOption(upload, at ?? undefined, timeZone)}`,
+    `${name} ${mayBeKnown ? 'may or may not have' : 'has'} new code, but its time is still an earlier upload's, so update the time in the assignment's roster`,
+    `if that time is right, as when you repaired the file, accepting it can raise the grade: grade again with ${setTimeOption(upload, at ?? undefined, timeZone)}`,
   ]
 }
 

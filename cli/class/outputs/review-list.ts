@@ -24,13 +24,13 @@ export interface ReviewItem {
 const resetAdvice =
   'If a whole file of times was wrong, grade again with --reset-times <assignment>, which discards the earlier times for good.'
 
-export const timeAdvice = `Put quotes around a TIME that has spaces. ${resetAdvice}`
+export const timeAdvice = `An earlier TIME can raise a grade, and a later one can lower it. Put quotes around one that has spaces. ${resetAdvice}`
 
 /** Comes once, before the entries that a resubmission would explain. */
 export const resubmissionAdvice = [
   "A resubmission needs no action: a student's best upload counts, even if today's files no longer have it.",
-  'Withdraw an upload only if you graded the wrong file. That deletes its code, after making a backup.',
-  'If only its time is wrong, grade again with --set-time ID="TIME".',
+  'Withdraw an upload only if you graded the wrong file. That deletes its code after making a backup, and can lower the grade.',
+  'If only its time is wrong, grade again with --set-time ID="TIME". A later time can lower the grade.',
   resetAdvice,
 ]
 
@@ -69,7 +69,7 @@ export function describeReview(review: Review, folder: string): ReviewItem {
   if (withdraw !== undefined) {
     if (!isRoutine)
       reasons.push(
-        `keep upload ${withdraw} if it's the student's own work, and withdraw it only if it's the wrong file`,
+        `keep upload ${withdraw} if it's the student's own work, and withdraw it only if it's the wrong file, because that can lower the grade`,
       )
     commands.push(withdrawCommand(student, lab, withdraw, folder))
   }

@@ -2,6 +2,7 @@
 import type { GradeInputs } from '../grades/compute-grades.ts'
 import type { CountedWork } from '../grades/counted-work.ts'
 import { labCodeHasher } from '../grades/lab-code.ts'
+import { haveSameProgram } from '../grades/lab-program.ts'
 import type { Review } from '../grades/reviews.ts'
 import { setTimeOption, uploadId } from '../history/upload-ids.ts'
 import { quoteStudentId } from '../shell-quote.ts'
@@ -87,11 +88,11 @@ function toReview(difference: Difference, causes: readonly LabSubmission[], time
   const counted = causes.filter((each) => versions.includes(each))
   const named = counted.length > 0 ? counted : causes
   const isResubmission = named.every((each) => each === work.upload && mayBeResubmitted(each))
-  const overwritten = named.find(({ isOverwritten }) => isOverwritten)
+  const overwritten = named.find((each) => each.isOverwritten && findSameProgram(each, other.work) === undefined)
   const canReset = versions.length > 0 && versions.every((each) => !each.isOverwritten && !each.hasStaleFiles)
   const reasons = [`today's files alone would give ${describeScores(difference)}`]
   for (const upload of named) {
-    reasons.push(describeCause(upload, timeZone))
+    reasons.push(...describeCause(upload, other.work, timeZone))
     if (canReset || (isResubmission && upload === overwritten)) continue
     reasons.push(`to correct or confirm its time, grade again with ${setTimeOption(upload)}`)
   }
@@ -125,7 +126,10 @@ function reviewWhileUntimed(
   const { grade, work } = actual
   const upload = causes.find((each) => each === work.upload)
   if (upload === undefined || (other.grade.score ?? 0) > grade.score!) return []
-  const reasons = [`today's files alone would give ${describeScores(difference)}`, describeCause(upload, timeZone)]
+  const reasons = [
+    `today's files alone would give ${describeScores(difference)}`,
+    ...describeCause(upload, other.work, timeZone),
+  ]
   if (upload.isOverwritten)
     reasons.push(
       `a student's best upload counts, so upload ${uploadId(upload)} needs no action unless it's the wrong file`,
@@ -141,13 +145,30 @@ function mayBeResubmitted(upload: LabSubmission): boolean {
   return !hasGivenTime(upload) || !isGiven(shownTime) || shownTime.at >= upload.firstSubmitted.at
 }
 
-function describeCause(upload: LabSubmission, timeZone: string | undefined): string {
+/** An upload counts as overwritten even if only a file beside its code has changed, such as another lab's. */
+function findSameProgram(upload: LabSubmission, { versions = [] }: CountedWork): LabSubmission | undefined {
+  return versions.findLast((each) => haveSameProgram(each, upload))
+}
+
+/** @param listed the work that today's files alone would give */
+function describeCause(upload: LabSubmission, listed: CountedWork, timeZone: string | undefined): string[] {
   const describe = (at: number | null = null): string => (at === null ? 'an unknown time' : describeTime(at, timeZone))
   const { at } = timeOf(upload)
   const stored = `upload ${uploadId(upload)} is stored as submitted at ${describe(at)}`
   const hasSameTime = at !== null && at === upload.shownTime?.at
-  if (upload.isOverwritten && hasSameTime) return `${stored}, but the files have neither that code nor a newer time`
-  if (upload.isOverwritten) return `${stored}, but the files don't have that code`
-  if (hasSameTime) return `${stored}, but the files also give that time to another upload`
-  return `${stored}, but the files say ${describe(upload.shownTime?.at)}`
+  if (!upload.isOverwritten) {
+    if (hasSameTime) return [`${stored}, but the files also give that time to another upload`]
+    return [`${stored}, but the files say ${describe(upload.shownTime?.at)}`]
+  }
+  const copy = findSameProgram(upload, listed)
+  if (copy !== undefined) {
+    return [
+      `${stored}, but the files have the same code for this lab at ${describe(timeOf(copy).at)}`,
+      'either that code was submitted twice and the grade is right, or one of the times is wrong',
+    ]
+  }
+  // The code could still be somewhere in the files, as in a copy that we didn't choose.
+  return [
+    `${stored}, but Peerlab wouldn't grade that code from the files${hasSameTime ? ', which have no newer time' : ''}`,
+  ]
 }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
 import { uploadId } from '../../../cli/class/history/upload-ids.ts'
+import { checkCodeClaims } from './code-claims.ts'
 import { readEntries } from './follow-advice.ts'
 
 /** Throws unless the last run has named each student whose grade differs, and given them a step. */
@@ -9,6 +10,7 @@ export async function checkFilesAlone({ model, directory }, output: string): Pro
   const entries = readEntries(model, output)
   checkEntries(entries, output)
   const { settings, uploads } = readStoredClass(directory.at(directory.names.results))
+  for (const entry of entries) checkCodeClaims(model, entry, uploads)
   // The files may still use a former name, which only the stored class can follow.
   if (settings.roster.some(({ earlierRows }) => earlierRows)) return
   const fresh = await directory.gradeAlone()
@@ -57,8 +59,10 @@ export async function checkCodeSlip(run, slip): Promise<void> {
   const putRight = model.assignments[slip.assignment].work.mixUpCode(slip)
   if (putRight === undefined) return
   model.tell(slip)
+  model.showUploads()
   await directory.grade()
   putRight()
+  model.showUploads()
   const readIds = (): string[] =>
     readStoredClass(directory.at(directory.names.results))
       .uploads.filter(({ missing }) => missing !== 'absent')

@@ -16,7 +16,7 @@ export class ShownUploads {
       const own = this.#sightings.filter((each) => each.student === student)
       let sighting = own.find((each) => each.download === download && each.upload === upload)
       if (sighting === undefined) {
-        sighting = { student, download, upload, believable: new Set(), hours: new Set() }
+        sighting = { student, download, upload, believable: new Set(), hours: new Set(), fileDates: [] }
         this.#sightings.push(sighting)
       }
       for (const each of own) if (each.download === download) each.isOverwritten = each !== sighting
@@ -26,7 +26,14 @@ export class ShownUploads {
       if (hour === undefined) sighting.dates ??= { ...dates }
       else if (!isTooEarly) sighting.believable.add(hour)
       sighting.hours.add(hour)
+      sighting.fileDates.push(...Object.values(dates))
     }
+  }
+
+  /** Returns these students' versions of a lab, each with every time and file date that it has been shown with. */
+  history(students: number[], lab: string) {
+    const own = this.#sightings.filter(({ student, upload }) => students.includes(student) && upload.code[lab])
+    return own.map(({ upload, hours, fileDates }) => ({ ...upload.code[lab], hours: [...hours, ...fileDates] }))
   }
 
   forget(student: number): void {

@@ -69,7 +69,7 @@ it.each(['none', { rate: '10%/day' }])('reports replaced code until it is withdr
     0,
     '25',
     "today's files alone would give 10 points instead of 25",
-    `upload ${upload} is stored as submitted at ${onTime} UTC, but the files have neither that code nor a newer time`,
+    `upload ${upload} is stored as submitted at ${onTime} UTC, but Peerlab wouldn't grade that code from the files, which have no newer time`,
     `npx peerlab class withdraw 1001 03-gossip --upload ${upload} --out "${week.runs.out}"`,
   ])
   await week.runs.run((context) => withdraw(context, { student: '1001', upload, out: week.runs.out }))

@@ -1,6 +1,8 @@
 /** What the instructor reads when the stored uploads give another grade than today's files would. */
 import { expect, it } from 'vitest'
+import { ClassRuns } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
+import { gossipWith } from '../../support/graded-class.ts'
 import { pageText } from '../../support/page-text.ts'
 import { UploadingClass } from '../../support/uploading-class.ts'
 
@@ -121,5 +123,38 @@ it('tells a student who is missing from the download that their earlier work cou
   expect(runs.column('week/gradebook.csv', 'remarks')).toEqual([
     "03-gossip: earlier work counts, because the latest download doesn't contain it",
     '',
+  ])
+})
+
+/** Grades Ann's files, which were submitted on a day in November. Returns the reasons in her entry, without IDs. */
+async function reasonsAfter(runs, day: number, files: Record<string, string>): Promise<string[]> {
+  runs.setRoster(`id,handed_in\nann,2026-11-${day} 10:00Z`)
+  const { output } = await runs.grade('in', files, { due: '2026-11-10', late: '10%/day', labs: 'gossip,04-partitions' })
+  return output.replace(/\b[\da-f]{8}\b/g, 'ID').match(/(?<=^ {4})\S.*/gm)
+}
+
+it("offers no withdrawal if only another lab's helper has changed", async () => {
+  const runs = new ClassRuns()
+  const files = { 'ann/gossip.ts': gossipWith('deliver'), 'ann/store.ts': "import './utils.ts'" }
+  await reasonsAfter(runs, 10, { ...files, 'ann/utils.ts': 'export const base = 1' })
+  expect(await reasonsAfter(runs, 12, { 'ann/utils.ts': 'export const base = 2' })).toEqual([
+    "today's files alone would give 8 points instead of 10",
+    'upload ID is stored as submitted at 2026-11-10 10:00 UTC, but the files have the same code for this lab at 2026-11-12 10:00 UTC',
+    'either that code was submitted twice and the grade is right, or one of the times is wrong',
+    'to correct or confirm its time, grade again with --set-time ID=TIME',
+  ])
+})
+
+it.each([
+  ['the files', 10, { 'ann/lib/utils.ts': '' }],
+  ['the time', 12, {}],
+])("doesn't call code with a late helper unchanged if %s came first", async (_, day, files) => {
+  const runs = new ClassRuns()
+  await reasonsAfter(runs, 10, { 'ann/src/gossip.ts': `import './utils.ts'\n${gossipWith('deliver')}` })
+  await reasonsAfter(runs, day, files)
+  const reasons = await reasonsAfter(runs, 12, { 'ann/lib/utils.ts': '' })
+  expect(reasons.slice(0, 2)).toEqual([
+    `"ann" counts as submitted at 2026-11-12 10:00 UTC instead of 2026-11-10 10:00 UTC, and Peerlab can't tell whether the student added a helper or only the time changed`,
+    'if the first upload already had every helper, it earns 10 points: grade again with --set-time ID=2026-11-10T10:00',
   ])
 })

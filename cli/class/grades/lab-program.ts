@@ -1,0 +1,36 @@
+/** The facts behind what the review list says about an upload's code. No grade or time depends on them. */
+import { posix } from 'node:path'
+import { findProgram } from '../../../course/labs/program.ts'
+import { findManifest } from '../../grading/lab/manifest.ts'
+import { rootFilesOf } from '../../grading/languages/language.ts'
+import { contentHash, type LabSubmission, type SubmittedFile } from '../submissions/lab-submission.ts'
+import { formerTimes, timeOf } from '../submissions/upload.ts'
+
+/** Compares the code that two uploads of a lab run. Their hashes also cover the files that only lie beside it. */
+export function haveSameProgram(a: LabSubmission, b: LabSubmission): boolean {
+  return contentHash({ files: programFiles(a) }) === contentHash({ files: programFiles(b) })
+}
+
+/**
+ * Whether one of an upload's former times may belong to a version without a helper. `recordUploads` hands that version's
+ * time on once we find the helper, and doesn't store which of the times it was.
+ */
+export function mayHaveGainedHelper(upload: LabSubmission): boolean {
+  const time = timeOf(upload)
+  const hasInheritedTime = [time, ...formerTimes(time)].some(({ inheritedAt }) => inheritedAt !== undefined)
+  return hasInheritedTime && programFiles(upload).length > 1
+}
+
+function programFiles({ lab, files }: LabSubmission): readonly SubmittedFile[] {
+  const manifest = findManifest(lab)
+  const read = (path: string): string | undefined => files.find((file) => file.path === path)?.text
+  if (read(manifest.files[0]!) !== undefined) {
+    const imported = manifest.files.flatMap((main) => Object.keys(findProgram(main, read).files))
+    return files.filter(({ path }) => imported.includes(path))
+  }
+  // A Rust crate can't use a module that no other file names. In Go, we only store the package's own files.
+  const isNamed = (module: SubmittedFile): boolean =>
+    files.some((file) => file !== module && file.text.includes(posix.basename(module.path, '.rs')))
+  const roots = rootFilesOf(manifest, 'rust')
+  return files.filter((file) => !file.path.endsWith('.rs') || roots.includes(file.path) || isNamed(file))
+}
