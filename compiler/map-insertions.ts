@@ -29,19 +29,19 @@ export function mapInsertions(source: string, insertions: readonly Insertion[]):
 
 /** Updates a source map after `withInsertions` has edited its generated code. Inserted text maps to the code at its position. */
 export function shiftColumns<T extends { readonly mappings: string }>(map: T, shifts: readonly Shift[]): T {
-  const lines = map.mappings.split(';')
-  for (const [line, shiftsInLine] of Map.groupBy(shifts, (shift) => shift.line)) {
+  let next = 0
+  const lines = map.mappings.split(';').map((segments, line) => {
+    while (next < shifts.length && shifts[next]!.line < line) next++
+    if (shifts[next]?.line !== line) return segments
     let column = 0
-    let next = 0
     // A segment's first number is its generated column, relative to the previous segment's.
-    lines[line] = (lines[line] ?? '').replace(/([g-z\d+/]*[A-Za-f])([^,]*)/g, (_, first: string, rest: string) => {
+    return segments.replace(/([g-z\d+/]*[A-Za-f])([^,]*)/g, (_, first: string, rest: string) => {
       let distance = fromVlq(first)
       column += distance
-      for (; next < shiftsInLine.length && shiftsInLine[next]!.column < column; next++)
-        distance += shiftsInLine[next]!.length
+      while (shifts[next]?.line === line && shifts[next]!.column < column) distance += shifts[next++]!.length
       return toVlq(distance) + rest
     })
-  }
+  })
   return { ...map, mappings: lines.join(';') }
 }
 
