@@ -4,6 +4,8 @@ import { heartbeatIntervalMs, roomPath, type EntryChange, type ServerMessage } f
 const healthCheckIntervalMs = 250
 /** A healthy server accepts a new connection well within this time, so a brief dropout raises no alarm. */
 const reconnectGraceMs = 2000
+/** After many failed connections, Chromium delays each new one by up to 5 s. */
+const connectTimeoutMs = 10_000
 
 const isDown = ref(false)
 /** True while this window has lost the session server and can't reconnect. */
@@ -34,6 +36,7 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
     unacknowledged.clear()
     const currentSocket = new WebSocket(new URL(roomPath, location.href.replace(/^http/, 'ws')))
     socket = currentSocket
+    currentSocket.onopen = () => (lastMessageMs = Date.now())
     currentSocket.onmessage = ({ data }: MessageEvent<string>) => {
       if (currentSocket !== socket) return
       lastMessageMs = Date.now()
@@ -57,6 +60,7 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
     const hasTimedOut = Date.now() - lastMessageMs > 3 * heartbeatIntervalMs
     if (!hasTimedOut && socket.readyState !== WebSocket.CLOSED) return
     lostAtMs ??= Date.now()
+    if (socket.readyState === WebSocket.CONNECTING && Date.now() - lastMessageMs < connectTimeoutMs) return
     socket.close()
     open()
   }

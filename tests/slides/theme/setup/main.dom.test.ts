@@ -78,7 +78,7 @@ async function startDecks({
     '/ui/room/connect-windows.ts': { connectWindows: logCall('windows') },
     '/slides/theme/deck/sync-slide-position.ts': { syncSlidePosition: logCall('follow') },
     '/slides/theme/deck/blur-after-pointer-use.ts': { blurAfterPointerUse: logCall('keyboard') },
-    '/ui/room/room-state.ts': { joinRoom: (connect: () => void) => connect() },
+    '/ui/room/room-state.ts': { joinRoom: (connect: () => void) => connect(), room: { leads: shallowRef(false) } },
     '/ui/room/workshop.ts': { workshop },
     '/ui/room/served.ts': { isServed, presentationId: shows },
   })
