@@ -79,7 +79,8 @@ export function describeTimeNote(
   const restoreStep = `it earns ${points}: grade again with ${setTimeOption(work, otherAt, timeZone)}`
   if ((isFormerTime || isTimeBeforeRepair) && mayHaveGainedHelper(work)) {
     return [
-      `"${uploadName(work)}" counts as submitted at ${time} instead of ${describeTime(otherAt, timeZone)}, and Peerlab can't tell whether the student added a helper or only the time changed`,
+      `"${uploadName(work)}" counts as submitted at ${time} instead of ${describeTime(otherAt, timeZone)}`,
+      "Peerlab can't tell whether the student added a helper or only the time changed",
       `if the first upload already had every helper, ${restoreStep}`,
     ]
   }

@@ -34,11 +34,12 @@ export function describeUntimed(
         : `grade again with ${setTimeOption(upload)}, or leave that version out with --anyway`,
     ]
   }
+  const option = setTimeOption(upload, at ?? undefined, timeZone)
   const { versions = [] } = work.find(({ lab }) => lab === upload.lab) ?? {}
   const mayBeKnown = mayHaveGainedHelper(upload) || versions.some((each) => haveSameProgram(each, upload))
   return [
     `${name} ${mayBeKnown ? 'may or may not have' : 'has'} new code, but its time is still an earlier upload's, so update the time in the assignment's roster`,
-    `if that time is right, as when you repaired the file, accepting it can raise the grade: grade again with ${setTimeOption(upload, at ?? undefined, timeZone)}`,
+    `if that time is right, as when you repaired the file, accepting it can raise the grade: grade again with ${option}`,
   ]
 }
 

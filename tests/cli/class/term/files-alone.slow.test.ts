@@ -153,8 +153,9 @@ it.each([
   await reasonsAfter(runs, 10, { 'ann/src/gossip.ts': `import './utils.ts'\n${gossipWith('deliver')}` })
   await reasonsAfter(runs, day, files)
   const reasons = await reasonsAfter(runs, 12, { 'ann/lib/utils.ts': '' })
-  expect(reasons.slice(0, 2)).toEqual([
-    `"ann" counts as submitted at 2026-11-12 10:00 UTC instead of 2026-11-10 10:00 UTC, and Peerlab can't tell whether the student added a helper or only the time changed`,
+  expect(reasons.slice(0, 3)).toEqual([
+    `"ann" counts as submitted at 2026-11-12 10:00 UTC instead of 2026-11-10 10:00 UTC`,
+    "Peerlab can't tell whether the student added a helper or only the time changed",
     'if the first upload already had every helper, it earns 10 points: grade again with --set-time ID=2026-11-10T10:00',
   ])
 })
