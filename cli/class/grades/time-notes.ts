@@ -73,13 +73,14 @@ export function describeTimeNote(
     ]
   }
   const { former, inheritedAt } = timeOf(work)
-  const isFormerTime = kind === 'changed' || kind === 'predated'
-  const isTimeBeforeRepair = kind === 'inherited' && former?.at === otherAt && inheritedAt === otherAt
+  const isTimeBeforeRepair = former?.at === otherAt && inheritedAt === otherAt
+  const isFormerTime = kind === 'changed' || kind === 'predated' || (kind === 'inherited' && isTimeBeforeRepair)
   const points = `${formatCount(otherScore, 'points')}${rules?.freeDays ? ' without late days' : ''}`
   const restoreStep = `it earns ${points}: grade again with ${setTimeOption(work, otherAt, timeZone)}`
-  if ((isFormerTime || isTimeBeforeRepair) && mayHaveGainedHelper(work)) {
+  if (isFormerTime && mayHaveGainedHelper(work)) {
+    const contrast = isTimeBeforeRepair ? 'but its code is also stored without its helper, at' : 'instead of'
     return [
-      `"${uploadName(work)}" counts as submitted at ${time} instead of ${describeTime(otherAt, timeZone)}`,
+      `"${uploadName(work)}" counts as submitted at ${time}, ${contrast} ${describeTime(otherAt, timeZone)}`,
       "Peerlab can't tell whether the student added a helper or only the time changed",
       `if the first upload already had every helper, ${restoreStep}`,
     ]

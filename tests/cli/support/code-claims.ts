@@ -17,6 +17,7 @@ const claims = [
   [/upload (?<id>\w+) is stored .* but the files (?:say|also give)/g, ({ listed }) => listed],
   [/changed from (?<time>.*) to .* its code didn't\n.*--set-time (?<id>\w+)/g, ({ hadTime }) => hadTime],
   [/the same code had a file date of (?<time>.*)\n.*--set-time (?<id>\w+)/g, ({ hadTime }) => hadTime],
+  [/stored without its helper.*\n.*\n.*--set-time (?<id>\w+)/g, ({ lackedHelper }) => lackedHelper],
   [/" has new code.*\n.*--set-time (?<id>\w+)/g, ({ alreadyCounts }) => !alreadyCounts],
 ] as const
 
@@ -37,7 +38,9 @@ export function checkCodeClaims(model, { assignment, student, text }, uploads): 
         ({ owners, state, ...each }) =>
           each.lab === lab && ['listed', 'gone'].includes(state) && owners[0]?.id === model.students[student].id,
       )
+      const mainFiles = uploads.flatMap((each) => (each.lab === lab && readMainFile(each, findManifest(lab))) || [])
       const facts = {
+        lackedHelper: mainFiles.some((each) => each.text === main.text && !each.loads),
         listed: work.listed.some(({ rows }) => team.some((member) => isSame(rows[member]?.upload.code[lab]))),
         // Times are printed in whole minutes.
         hadTime: hours.some((hour) => Math.abs(hour - hourOf(Date.parse(groups.time))) < 1 / 60),

@@ -146,15 +146,16 @@ it("offers no withdrawal if only another lab's helper has changed", async () => 
 })
 
 it.each([
-  ['the files', 10, { 'ann/lib/utils.ts': '' }],
-  ['the time', 12, {}],
-])("doesn't call code with a late helper unchanged if %s came first", async (_, day, files) => {
+  ['the files', 10, { 'ann/lib/utils.ts': '' }, 'instead of'],
+  ['the time', 12, {}, 'instead of'],
+  ['neither', 10, {}, 'but its code is also stored without its helper, at'],
+])("doesn't call code with a late helper unchanged if %s came first", async (_, day, files, contrast) => {
   const runs = new ClassRuns()
   await reasonsAfter(runs, 10, { 'ann/src/gossip.ts': `import './utils.ts'\n${gossipWith('deliver')}` })
   await reasonsAfter(runs, day, files)
   const reasons = await reasonsAfter(runs, 12, { 'ann/lib/utils.ts': '' })
   expect(reasons.slice(0, 3)).toEqual([
-    `"ann" counts as submitted at 2026-11-12 10:00 UTC instead of 2026-11-10 10:00 UTC`,
+    `"ann" counts as submitted at 2026-11-12 10:00 UTC, ${contrast} 2026-11-10 10:00 UTC`,
     "Peerlab can't tell whether the student added a helper or only the time changed",
     'if the first upload already had every helper, it earns 10 points: grade again with --set-time ID=2026-11-10T10:00',
   ])
