@@ -5,7 +5,7 @@ const healthCheckIntervalMs = 250
 /** A healthy server accepts a new connection well within this time, so a brief dropout raises no alarm. */
 const reconnectGraceMs = 2000
 /** After many failed connections, Chromium delays each new one by up to 5 s. */
-const connectTimeoutMs = 10_000
+const connectTimeoutMs = 8000
 
 const isDown = ref(false)
 /** True while this window has lost the session server and can't reconnect. */
@@ -59,8 +59,8 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
     isDown.value = lostAtMs !== undefined && Date.now() - lostAtMs > reconnectGraceMs
     const hasTimedOut = Date.now() - lastMessageMs > 3 * heartbeatIntervalMs
     if (!hasTimedOut && socket.readyState !== WebSocket.CLOSED) return
-    lostAtMs ??= Date.now()
     if (socket.readyState === WebSocket.CONNECTING && Date.now() - lastMessageMs < connectTimeoutMs) return
+    lostAtMs ??= Date.now()
     socket.close()
     open()
   }

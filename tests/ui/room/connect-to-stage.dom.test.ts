@@ -34,8 +34,9 @@ test('reports that the server is down once reconnecting has failed, until the se
 
 test("waits out a browser's delay before it gives up on a new connection", async () => {
   const sockets = connectSilently(0)
-  await pass(9000)
-  expect(sockets.length).toBe(1)
+  await pass(7000)
+  // If that counted as an outage, a window with a missing image would reload forever.
+  expect([sockets.length, isServerDown.value]).toEqual([1, false])
   await pass(2000)
   expect(sockets.length).toBe(2)
 })
