@@ -1,8 +1,8 @@
 import { runInNewContext } from 'node:vm'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { framedLinksScript } from '../../../apps/book/framed-links.ts'
 
-const hrefs = ['/playground/', '/practice/#03-gossip', 'https://other.example/read/', '/read/03-gossip/', 'blob:a']
+const hrefs = ['/playground/', 'https://other.example/read/', '/practice/#03-gossip', '/read/03-gossip/', 'blob:a']
 
 test.each([
   ['a framed book', true, '', hrefs.slice(0, 3)],
@@ -13,9 +13,11 @@ test.each([
   const body = document.createElement('div')
   body.innerHTML = hrefs.map((href) => `<a href="${href}"><b>Open</b></a>`).join('')
   const addEventListener = body.addEventListener.bind(body)
-  const globals = { window: 'book', top: isFramed ? 'platform' : 'book', document, location, addEventListener }
+  const open = vi.fn()
+  const globals = { window: 'book', top: isFramed ? 'platform' : 'book', document, location, addEventListener, open }
   runInNewContext(framedLinksScript.replaceAll(/<\/?script>/g, ''), globals)
   body.addEventListener('click', (event) => event.preventDefault(), { capture: true })
   for (const label of body.querySelectorAll('b')) label.click()
-  expect([...body.querySelectorAll('[target=_blank]')].map((link) => link.getAttribute('href'))).toEqual(inNewTab)
+  const opened = [...[...body.querySelectorAll('[target=_blank]')].map(({ href }) => href), ...open.mock.calls.flat()]
+  expect(opened.map((href) => href.replace(location.origin, ''))).toEqual(inNewTab)
 })
