@@ -8,12 +8,13 @@ import {
   isNavigation,
   isolateFromOpener,
   isSameOrigin,
-  otherSiteRefusal,
   refuseUpgrade,
 } from './same-origin.ts'
 
 const remoteRefusal = `This development server only answers its own computer, at localhost and without a proxy.
 To present to other devices, run: npx peerlab start --share`
+const otherSiteRefusal =
+  'This development server only answers its own pages. A link or a typed URL can open a slide, but not a file.'
 
 /** Matches a file, or an endpoint of Vite or Slidev. */
 const nonPagePath = /\/@|\/__|\.(?!html$)[a-z]+$/

@@ -5,7 +5,8 @@ import { expect, onTestFinished, test } from 'vitest'
 import { guardDevServer } from '../../../stage/http/dev-server-guard.ts'
 import { linkHeaders, sendRequest, upgradeHeaders } from '../support/send-request.ts'
 
-const otherSite = "403 Cross-origin requests aren't allowed."
+const otherSite =
+  '403 This development server only answers its own pages. A link or a typed URL can open a slide, but not a file.'
 const remote = `403 This development server only answers its own computer, at localhost and without a proxy.
 To present to other devices, run: npx peerlab start --share`
 

@@ -23,5 +23,7 @@ test('a deck without our theme or addon refuses another site a route that nobody
   await server.ready()
   const postFrom = (origin: string) => sendRequest(`${server.url}unlisted`, { origin }, 'POST')
   expect(await postFrom(new URL(server.url).origin)).toBe('200 reached')
-  expect(await postFrom('https://other.example')).toBe("403 Cross-origin requests aren't allowed.")
+  expect(await postFrom('https://other.example')).toBe(
+    '403 This development server only answers its own pages. A link or a typed URL can open a slide, but not a file.',
+  )
 })
