@@ -25,6 +25,8 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
   let lastMessageMs = 0
   /** When the current outage was detected. Undefined while the server is responding. */
   let lostAtMs: number | undefined
+  /** False for a first connection, however slow it is. */
+  let isReconnecting = false
   /**
    * The number of unacknowledged changes per entry. Until an entry's changes are acknowledged, the server's values for
    * that entry are stale.
@@ -40,7 +42,8 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
     currentSocket.onmessage = ({ data }: MessageEvent<string>) => {
       if (currentSocket !== socket) return
       lastMessageMs = Date.now()
-      if (lostAtMs !== undefined) reconnects.value++
+      if (isReconnecting) reconnects.value++
+      isReconnecting = false
       lostAtMs = undefined
       isDown.value = false
       const message = JSON.parse(data) as ServerMessage
@@ -59,8 +62,9 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
     isDown.value = lostAtMs !== undefined && Date.now() - lostAtMs > reconnectGraceMs
     const hasTimedOut = Date.now() - lastMessageMs > 3 * heartbeatIntervalMs
     if (!hasTimedOut && socket.readyState !== WebSocket.CLOSED) return
-    if (socket.readyState === WebSocket.CONNECTING && Date.now() - lastMessageMs < connectTimeoutMs) return
     lostAtMs ??= Date.now()
+    if (socket.readyState === WebSocket.CONNECTING && Date.now() - lastMessageMs < connectTimeoutMs) return
+    isReconnecting = true
     socket.close()
     open()
   }

@@ -35,8 +35,15 @@ test('reports that the server is down once reconnecting has failed, until the se
 test("waits out a browser's delay before it gives up on a new connection", async () => {
   const sockets = connectSilently(0)
   await pass(7000)
-  // If that counted as an outage, a window with a missing image would reload forever.
-  expect([sockets.length, isServerDown.value]).toEqual([1, false])
+  expect([sockets.length, isServerDown.value]).toEqual([1, true])
   await pass(2000)
   expect(sockets.length).toBe(2)
+})
+
+test("a slow first connection isn't a reconnect, which would reload a window with a missing image forever", async () => {
+  const before = reconnectCount.value
+  const sockets = connectSilently(0)
+  await pass(4000)
+  sockets[0]!.onmessage({ data: '{"entries":[]}' })
+  expect(reconnectCount.value).toBe(before)
 })
