@@ -25,6 +25,7 @@ export const releases = [
   'e9de7b4',
   'cc5185a',
   '3c39792',
+  '0597dec',
 ]
 
 /** The contents of a lab's files, by name. */
