@@ -19,6 +19,7 @@ import { combineShards, isClassCopy, readShard, type Shard } from './merge/read-
 import { printQuestions } from './questions.ts'
 import type { StoredTerm } from './term/assignment.ts'
 import { buildTerm, type BuiltTerm } from './term/build-term.ts'
+import { chooseColumns } from './term/choose-columns.ts'
 import { listUploaded, writeOutputs } from './write-outputs.ts'
 
 export interface MergeRequest {
@@ -120,7 +121,8 @@ function continueClass(earlier: StoredTerm | undefined, copies: readonly Shard[]
 function addShards(earlier: StoredTerm | undefined, shards: readonly Shard[], target: string): Base {
   const combined = combineShards(shards)
   const declaration = declareFromShards(combined, earlier, target)
-  const term = buildTerm(declaration)
+  const { term, question } = chooseColumns(buildTerm(declaration), declaration.earlier)
+  if (question !== undefined) throw question
   return {
     term,
     graded: shards,

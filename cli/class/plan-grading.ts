@@ -26,6 +26,7 @@ import { graderDigest, gradingDigest, SandboxedGrader } from './submission-grade
 import type { LabSubmission } from './submissions/lab-submission.ts'
 import type { StoredTerm } from './term/assignment.ts'
 import { buildTerm, type BuiltTerm } from './term/build-term.ts'
+import { chooseColumns } from './term/choose-columns.ts'
 import type { DeclaredSettings, GradingDeclaration } from './term/declaration.ts'
 import { countedLabSubmissions, gradeAssignments, type GradedAssignment } from './term/lab-grades.ts'
 import { wordingFor } from './spell-option.ts'
@@ -97,7 +98,10 @@ export async function planGrading(
   const manifests = readManifests()
     .filter(({ id }) => built.settings.labs.includes(id))
     .map((manifest) => atRevision(manifest, revisions))
-  const term = { ...built, labSubmissions: withDigests(built, manifests) }
+  const { term, question } = chooseColumns(
+    { ...built, labSubmissions: withDigests(built, manifests) },
+    declaration.earlier,
+  )
   const provisional = gradeAssignments(term, () => undefined)
   const check = checkDownloads(declaration, term, provisional)
   const summary = [
@@ -121,7 +125,8 @@ export async function planGrading(
     remarks,
     summary,
     describeLoss: earlier === undefined && out !== '' ? prepareLossWarning(resolve(out, stateFile)) : undefined,
-    warning: check.warning,
+    // A shard in a new directory doesn't know the class's columns, so `class merge` asks about them.
+    warning: check.warning ?? (shard.count === 1 ? question : undefined),
   }
 }
 

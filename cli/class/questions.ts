@@ -8,6 +8,7 @@ import type { ClassGrades } from './grades/compute-grades.ts'
 import type { UnmatchedSubmission } from './grades/ownership.ts'
 import { hasLostScale } from './grades/student-grade.ts'
 import { missingSubmissionQuestion } from './grades/unclear-uploads.ts'
+import { platformDoubtLines } from './outputs/platform-doubts.ts'
 import {
   describeReview,
   describeUngraded,
@@ -38,7 +39,8 @@ export function printQuestions(output: Output, grades: ClassGrades, term: Questi
   // Over a term, nearly every student loses some points.
   const lowGrades = term.settings.hasTermGrade ? [] : otherLowGrades(grades)
   const lists = [lowGrades, resubmissionLines(grades, folder), reviewLines(grades, folder), timeLines(grades, folder)]
-  for (const line of lists.flat()) output.line(line)
+  const platformLines = platformDoubtLines(grades.platformDoubts ?? [], grades.all.length)
+  for (const line of [...lists.flat(), ...platformLines]) output.line(line)
   if (!term.settings.anyway && grades.reviews.some(({ isQuestion }) => isQuestion))
     process.exitCode ??= exitCodes.checksFailed
   printOpenQuestions(output, grades, term, folder)

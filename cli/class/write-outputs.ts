@@ -12,6 +12,7 @@ import { renderSummaryAndExams } from './outputs/render-pages.ts'
 import { renderReports } from './outputs/render-reports.ts'
 import { letterGradeName, termGradeName } from './roster/named-columns.ts'
 import { scoredAssignments, type StoredTerm } from './term/assignment.ts'
+import { withStoredColumns } from './term/choose-columns.ts'
 import { exportGrades, finalGrades, type FinalGrades } from './term/final-grades.ts'
 import { reportFinder } from './term/lab-grades.ts'
 import { findDecreases } from './term/term-reviews.ts'
@@ -41,8 +42,9 @@ export function writeOutputs(
   out: string,
   { replaceLabs, extraFiles, retimed = [], isWithdrawal = false }: OutputOptions = {},
 ): OutputResult {
-  const stored = state.read()
-  if (stored === undefined) throw new Error(`the class in ${out} must be graded before its outputs can be written`)
+  const saved = state.read()
+  if (saved === undefined) throw new Error(`the class in ${out} must be graded before its outputs can be written`)
+  const { term: stored, question } = withStoredColumns(saved)
   const { history } = stored
   const previous = new Map(history.students)
   const report = reportFinder(stored, state)
@@ -73,11 +75,15 @@ export function writeOutputs(
   })
   const outputs = { written: [...files.keys()], fileHashes: directory.hashes }
   state.storeRecords({ ...stored, history: { ...history, ...outputs, letterScales, students } })
-  const changes = gradeChanges(previous, final.rows, final.term.hasTermGrade ? newlyGraded(previous, final.rows) : [])
+  const firstGraded = final.term.hasTermGrade ? newlyGraded(previous, final.rows, stored.settings.labs) : []
+  const changes = gradeChanges(previous, final.rows, firstGraded)
+  const columnNotes = question
+    ? [question.message, 'Until you grade again and answer that, those columns are ignored.']
+    : []
   const inputNotes = inputs.map(
     (path) => `Didn't write ${path}, because your own file is there. Move it, update the class file, and grade again.`,
   )
-  const notes = [...changes, ...platform.notes, ...legacyNotes, ...inputNotes, ...directory.notes]
+  const notes = [...changes, ...columnNotes, ...platform.notes, ...legacyNotes, ...inputNotes, ...directory.notes]
   const isUnchanged = isDeepStrictEqual(directory.hashes, history.fileHashes)
   return { ...final, notes, isUnchanged, hasImportFiles: platform.files.size > 0 }
 }

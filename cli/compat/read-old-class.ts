@@ -9,10 +9,11 @@ import { scoresOf } from '../class/history/grade-changes.ts'
 import { emptyHistory, type ClassHistory, type StudentHistory } from '../class/history/history.ts'
 import { latestManualGrades } from '../class/history/follow-students.ts'
 import { matchRosters } from '../class/history/match-rosters.ts'
-import { gradeCells, isStatusText, normalizeGrade, type ExportRecord } from '../class/history/platform-grades.ts'
+import { gradeCells, type ExportRecord } from '../class/history/platform-grades.ts'
 import { classWideSheet } from '../class/roster/assignment-roster.ts'
-import { entryIn, gradeTargets } from '../class/roster/lab-columns.ts'
+import { gradeTargets } from '../class/roster/lab-columns.ts'
 import { letterGradeName } from '../class/roster/named-columns.ts'
+import { normalizeGrade, readCell } from '../class/roster/read-cell.ts'
 import { listStudents, studentWithId, type Student } from '../class/roster/student.ts'
 import { hashUpload, toOwner, uploadName, workKey, type LabSubmission } from '../class/submissions/lab-submission.ts'
 import { withTimes } from '../class/submissions/submission-times.ts'
@@ -24,6 +25,7 @@ import {
   type LabAssignment,
   type StoredTerm,
 } from '../class/term/assignment.ts'
+import { chooseColumns } from '../class/term/choose-columns.ts'
 import { gradeLabs } from '../class/term/lab-grades.ts'
 import { letterFor, noRules } from '../class/term/term-rules.ts'
 import type { LabReport } from '../grading/report.ts'
@@ -99,7 +101,7 @@ export function readOldClass(database: DatabaseSync): OldClass {
     manualGrades: withCurrentIds(readJson<ManualGrade>(database, 'set_marks'), oldSettings),
     history: withLetters({ ...history, written }, oldSettings),
   })
-  const term = withScales(unscaled)
+  const { term } = chooseColumns(withScales(unscaled))
   if (oldHistory !== undefined || written.length === 0) return { term, results }
   // Early releases kept no history, but we can recompute the gradebooks that they last wrote.
   const students = gradeLabs(term, { result: (digest = '') => results.get(digest) }).all.map(
@@ -185,7 +187,7 @@ function reconstructOrigins(settings: ClassSettings): Origin[] {
 /** The releases without a history overwrote everything on the platform except statuses. */
 function reconstructExports({ sheet }: ClassSettings, studentGrade: StudentGrade): ExportRecord {
   const exported = (sheet === undefined ? [] : gradeCells(sheet, studentGrade))
-    .filter(({ entry, grade }) => grade !== undefined && !isStatusText(entry))
+    .filter(({ meaning, grade }) => grade !== undefined && (meaning === 'empty' || meaning === 'number'))
     .map(({ target, grade }) => ({ column: target.column.name, labs: target.labs, values: [String(grade)] }))
   return { exported, comments: [] }
 }
@@ -260,10 +262,11 @@ function withScales(term: StoredTerm): StoredTerm {
  */
 function withLetters(history: ClassHistory, { sheet, rules = noRules }: ClassSettings): ClassHistory {
   if (sheet === undefined || rules.letters.length === 0) return history
-  const target = gradeTargets(sheet, [letterGradeName])[0]!
+  const { column } = gradeTargets({ ...sheet, targets: sheet.chosen ?? [] }, [letterGradeName])[0]!
   const restore = (id: string, student: StudentHistory): StudentHistory => {
     const letter = letterFor(student.score, rules)
-    if (letter === null || isStatusText(entryIn(sheet, target, id))) return student
+    const { meaning } = readCell(sheet, column, id)
+    if (letter === null || meaning === 'excusal' || meaning === 'unknown') return student
     const exported = student.exported.map((each) =>
       each.labs.includes(letterGradeName) && each.values.length === 0
         ? { ...each, values: [normalizeGrade(letter)] }

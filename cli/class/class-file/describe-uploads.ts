@@ -1,9 +1,8 @@
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
-import { formatOf, warnIfIgnored } from '../roster/platform-sheets.ts'
+import { isWorksheet, warnIfIgnored } from '../roster/platform-sheets.ts'
 import { labAssignments, scoredAssignments, type StoredTerm } from '../term/assignment.ts'
-import { findSheet } from '../term/scored-assignment.ts'
 
 /** Says which of the platform's columns will get the grades that aren't labs', or what's missing for a file to import. */
 export function describeUploads(term: StoredTerm): string[] {
@@ -12,9 +11,7 @@ export function describeUploads(term: StoredTerm): string[] {
   const usesWorksheets = labAssignments(term).some(({ settings }) => settings.sheet && isWorksheet(settings.sheet))
   const askForWorksheet = (label: string, place: string): string[] =>
     usesWorksheets ? [`${label}: To get a file to upload, download its grading worksheet, and ${place}.`] : []
-  const scored = scoredAssignments(term).flatMap((assignment) => {
-    const { name, scores } = assignment
-    const sheet = findSheet(assignment)
+  const scored = scoredAssignments(term).flatMap(({ name, scores, sheet }) => {
     if (sheet !== undefined) return `${name}: ${describeColumn(sheet, name, name)}`
     return scores === null ? [] : askForWorksheet(name, 'add it to the assignment as "roster"')
   })
@@ -27,13 +24,10 @@ export function describeUploads(term: StoredTerm): string[] {
   ]
 }
 
-function isWorksheet(sheet: ImportSheet): boolean {
-  return formatOf(sheet).isForOneAssignment === true
-}
-
 /** @param key its key in the class file's `columns` */
 function describeColumn(sheet: ImportSheet, name: string, key: string): string {
   if (sheet.usesScale === true) return "There's no file to import, because the assignment uses a scale, not points."
+  if (sheet.targets === undefined) return 'Its column is in question.'
   const { column, isNew } = gradeTargets(sheet, [name])[0]!
   const [warning] = warnIfIgnored(sheet, column.name)
   if (warning !== undefined) return warning

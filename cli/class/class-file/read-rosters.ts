@@ -1,11 +1,9 @@
 import { existsSync } from 'node:fs'
-import { readManifests } from '../../grading/lab/manifest.ts'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
 import { holdHandovers, identifyStudents } from '../history/identify-students.ts'
 import { classWideSheet, matchRows, overlayRoster } from '../roster/assignment-roster.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
-import { columnTitle, formerGradeName, letterGradeName, termGradeName } from '../roster/named-columns.ts'
-import { formatOf } from '../roster/platform-sheets.ts'
+import { columnKey, letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import { readRoster } from '../roster/read-roster.ts'
 import type { Roster, RosterOptions } from '../roster/roster.ts'
 import { studentDeadline, displayName, type Student } from '../roster/student.ts'
@@ -26,12 +24,9 @@ export class ClassRosters {
   #shared: Roster
   /** Whether the class's roster has submission times or deadlines. */
   readonly #hasDates: boolean
-  /** The titles of the platform's columns that have held a grade other than a lab's. */
-  readonly #otherColumns: ReadonlySet<string>
 
   constructor(file: ClassFile, earlier: StoredTerm | undefined) {
     this.#file = file
-    this.#otherColumns = findOtherColumns(earlier)
     const former = earlier?.history.formerStudents.map(({ student }) => student).reverse() ?? []
     this.remembered = [...(earlier?.settings.roster ?? []), ...former]
     const roster = this.#read(file.roster, { columns: file.columns })
@@ -131,16 +126,7 @@ export class ClassRosters {
   #read({ path, source }: FileReference, options: RosterOptions): Roster {
     const { zone, order, encoding } = this.#file
     const otherGrades = listOtherGrades(this.#file)
-    const roster = withLine(source, () =>
-      readRoster(path, { ...options, zone, order, encoding, otherGrades, spell: asKey }),
-    )
-    const { sheet } = roster
-    if (sheet === undefined || formatOf(sheet).isForOneAssignment === true) return roster
-    const { marks, chosen = [] } = sheet
-    const former = marks
-      .filter(({ name }) => this.#otherColumns.has(columnTitle(name)) && !chosen.some(([, column]) => column === name))
-      .map(({ name }) => [formerGradeName, name] as const)
-    return { ...roster, sheet: { ...sheet, chosen: [...chosen, ...former] } }
+    return withLine(source, () => readRoster(path, { ...options, zone, order, encoding, otherGrades, spell: asKey }))
   }
 
   #readOwn(reference: FileReference, { columns, due }: LabsEntry): Roster {
@@ -175,13 +161,12 @@ export class ClassRosters {
   }
 }
 
-/** Returns the grades that aren't labs', by their key in `columns`. A key that's short for one of the class's labs stays so. */
+/** Returns the grades that aren't labs', by their key in `columns`. */
 function listOtherGrades({ assignments }: ClassFile): Map<string, string> {
   const labs = assignments.flatMap((entry) => (entry.kind === 'labs' ? entry.labs : []))
   const names = assignments.flatMap(({ kind, name }) => (kind === 'labs' ? [] : name))
-  const keyOf = (name: string): string => (labs.some((lab) => lab.includes(name)) ? `${name} assignment` : name)
   // The assignments come first, so that one named "Term grade" or "letter" keeps its column and its key.
-  const grades = new Map(names.map((name) => [keyOf(name), name])).set('grade', termGradeName)
+  const grades = new Map(names.map((name) => [columnKey(name, labs), name])).set('grade', termGradeName)
   return grades.has('letter') ? grades : grades.set('letter', letterGradeName)
 }
 
@@ -194,14 +179,6 @@ function describeUnusedTimes({ roster, assignments }: ClassFile, { students }: R
   return [
     `Not using the submission times in the class's roster, ${roster.source.text()}. Put them in an assignment's "roster".`,
   ]
-}
-
-function findOtherColumns(earlier: StoredTerm | undefined): Set<string> {
-  const labIds = new Set(readManifests().map(({ id }) => id))
-  const exported = earlier?.history.students.flatMap(([, history]) => history.exported) ?? []
-  return new Set(
-    exported.flatMap(({ column, labs }) => (labs.some((lab) => labIds.has(lab)) ? [] : columnTitle(column))),
-  )
 }
 
 function listsStudents(entry: Entry): boolean {

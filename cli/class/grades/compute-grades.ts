@@ -1,5 +1,5 @@
-import { isOurEntry, type ExportRecord } from '../history/platform-grades.ts'
-import { platformEntries } from '../roster/lab-columns.ts'
+import { platformEntries, type ExportRecord } from '../history/platform-grades.ts'
+import type { PlatformDoubt } from '../outputs/platform-doubts.ts'
 import { studentWithId, type Student } from '../roster/student.ts'
 import { isGradable, uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
 import {
@@ -28,6 +28,8 @@ export interface ClassGrades {
   readonly reviews: readonly Review[]
   /** The reviews of uploads and times that still apply, but were listed before the latest lab was graded. */
   readonly earlierReviews?: readonly Review[]
+  /** The entries on the platform that the instructor should review. */
+  readonly platformDoubts?: readonly PlatformDoubt[]
   /** What the grades are based on, by student ID. Only a single assignment's grades have it. */
   readonly work?: ReadonlyMap<string, readonly CountedWork[]>
 }
@@ -131,18 +133,33 @@ function createGrader(inputs: GradeInputs): Grader {
       const best = bestWork(newest, { candidates, owners, assess })
       return { ...best, versions, upload: firstCopyOf(best.labSubmission!), timeNotes }
     })
-    const entries = settings.sheet ? platformEntries(settings.sheet, settings.labs, student.id) : []
-    const entered = entries.filter((each) => !isOurEntry(each, inputs.exports?.get(student.id)))
+    const { sheet, labs } = settings
+    const entered = sheet ? platformEntries(sheet, labs, student.id, inputs.exports?.get(student.id)) : []
     const own = { student, work, labSubmissions, untimed, labTime, order, unmatched, entered, lateDays }
     const result = gradeStudent(inputs, own)
     return {
       grade: result,
       work,
       hasPenalty: () => candidates.some((each) => each.missing === undefined && measure(each).penalty > 0),
-      findReviews: () => findReviews(result, { ...own, labSubmissions: candidates, report, assess, settings }),
+      findReviews: () => [
+        ...findReviews(result, { ...own, labSubmissions: candidates, report, assess, settings }),
+        ...(entered.length === 0 ? [] : reviewZeros(result, gradeStudent(inputs, { ...own, entered: [] }))),
+      ],
     }
   }
   return { students, unmatched, grade }
+}
+
+/**
+ * A platform can enter a 0 by itself, so that doesn't settle a grade that would otherwise wait. Any other number does,
+ * and drops this review when it replaces the score.
+ */
+function reviewZeros({ student, parts }: StudentGrade, withoutEntries: StudentGrade): Review[] {
+  const doubt = withoutEntries.question ?? "the student's deadline hasn't passed"
+  const reasons = ['the 0 is from the platform, which may have entered it automatically', doubt]
+  return parts
+    .filter(({ entered, score }, i) => entered !== undefined && score === 0 && withoutEntries.parts[i]!.score === null)
+    .map((grade) => ({ student, lab: grade.lab, grade, reasons, isQuestion: false }))
 }
 
 /** Without a roster, anyone who submitted work for any assignment is a student. */

@@ -1,4 +1,4 @@
-import type { PlatformEntry } from '../roster/lab-columns.ts'
+import type { PlatformEntry } from '../history/platform-grades.ts'
 import type { Student } from '../roster/student.ts'
 import {
   contentHash,

@@ -11,7 +11,7 @@ interface FixedGradeInputs extends StudentInputs {
 
 /**
  * Returns the grades that don't come from the grader, keyed by lab. These include manual grades and, for labs that the
- * student didn't submit, any existing entry on the platform (a number, or a status such as `EX`).
+ * student didn't submit, the instructor's entry on the platform. A number is 0 until `withPlatformGrades` converts it.
  */
 export function fixedGrades({ student, work, manualGrades, entered }: FixedGradeInputs): Map<string, LabOutcome> {
   const fixed = new Map<string, LabOutcome>()
@@ -19,9 +19,10 @@ export function fixedGrades({ student, work, manualGrades, entered }: FixedGrade
     fixed.set(byHand.lab, { points: byHand.points, score: byHand.points, isGraded: true, byHand })
   }
   const graded = new Set([...fixed.keys(), ...work.flatMap(({ lab, isWork }) => (isWork ? lab : []))])
-  for (const { entry, labs } of entered) {
+  for (const { entry, meaning, labs } of entered) {
     if (labs.some((lab) => graded.has(lab))) continue
-    for (const lab of labs) fixed.set(lab, { ...noGrade, entered: entry })
+    const score = meaning === 'excusal' ? null : 0
+    for (const lab of labs) fixed.set(lab, { points: score, score, isGraded: false, entered: entry })
   }
   return fixed
 }

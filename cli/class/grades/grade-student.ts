@@ -35,11 +35,12 @@ export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs
   const latest = times.reduce((a, b) => ((b.at ?? 0) > (a.at ?? 0) ? b : a), unknownTime)
 
   const scaled = manualGrades.map((grade) => onScale(grade, findMaxPoints(grade.lab)))
-  const fixed = fixedGrades({ ...inputs, manualGrades: scaled })
+  const isUnidentified = unidentified.includes(student.id)
+  const entered = isUnidentified || excused.includes(student.id) ? [] : inputs.entered
+  const fixed = fixedGrades({ ...inputs, entered, manualGrades: scaled })
   const settled = settings.labs.filter((lab) => fixed.get(lab)?.byHand !== undefined)
   const isExcused = excused.includes(student.id) && settled.length === 0 && !work.some(({ isWork }) => isWork)
   const isDecided = isExcused || settings.labs.every((lab) => fixed.has(lab))
-  const isUnidentified = unidentified.includes(student.id)
   const pending = isDecided ? undefined : pendingGrade({ ...inputs, settings, settled, isUnidentified })
 
   const spent = lateDays.days === 0 ? {} : { lateDays: lateDays.days }

@@ -46,7 +46,7 @@ export function gradeRemarks(details: GradeDetails): string[] {
 }
 
 function statusRemarks({ settings, labSubmissions, parts, pending }: GradeDetails): string[] {
-  const entries = new Set(parts.flatMap(({ entered }) => entered ?? []))
+  const entries = new Set(parts.flatMap(({ entered, score }) => (score === null ? (entered ?? []) : [])))
   const remarks = [...entries].map(
     (entry) => `nothing submitted, so Peerlab kept the platform's entry "${safeLine(entry, 60)}"`,
   )

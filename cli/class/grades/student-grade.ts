@@ -40,7 +40,7 @@ export interface LabGrade {
   /** Whether the lab has work or a manual grade. If not, we never overwrite the platform's grade. */
   readonly isGraded: boolean
   readonly byHand?: ManualGrade | undefined
-  /** The platform's entry, such as `EX`, for a student who has no work. We keep it instead of assigning a grade. */
+  /** The platform's entry, such as `EX` or a number, for a student who has no work. It decides the score. */
   readonly entered?: string
   /** Set if `score` comes from a grade that the instructor entered on the platform. */
   readonly isFromPlatform?: true

@@ -64,10 +64,21 @@ function formatChange(from: PastScore, to: PastScore): string {
   return `${formatScore(from, to.max)} → ${formatScore(to, from.max)}`
 }
 
-/** Returns the labs and assignments that have their first grades. */
-export function newlyGraded(previous: ReadonlyMap<string, Scores>, grades: readonly GradeRow[]): string[] {
-  const listGraded = (all: readonly Scores[]): Set<string> =>
-    new Set(all.flatMap(({ labScores }) => Object.keys(labScores).filter((lab) => labScores[lab] !== null)))
-  const before = listGraded([...previous.values()])
-  return [...listGraded(grades.map(scoresOf))].filter((lab) => !before.has(lab))
+/**
+ * Returns the labs and assignments that have their first grades. One that the last run graded doesn't count, even if the
+ * platform's entries left every student without a score.
+ */
+export function newlyGraded(
+  previous: ReadonlyMap<string, StudentHistory>,
+  grades: readonly GradeRow[],
+  labs: readonly string[],
+): string[] {
+  const wasGraded = (name: string): boolean =>
+    [...previous.values()].some(
+      ({ labScores: { [name]: score }, exported }) =>
+        score !== undefined &&
+        (score !== null || labs.includes(name) || exported.some((each) => each.labs.includes(name))),
+    )
+  const graded = grades.flatMap(({ parts }) => parts.flatMap(({ lab, score }) => (score === null ? [] : lab)))
+  return [...new Set(graded)].filter((name) => !wasGraded(name))
 }

@@ -1,13 +1,14 @@
 import { formatNumber } from '../../shared/format.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
-import type { ClassHistory, ExportedGrades, StudentHistory } from './history.ts'
+import type { ExportedGrades, StudentHistory } from './history.ts'
 import { roundScore, roundToHundredths, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
 import { nameKey } from '../roster/name-keys.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
-import { entryIn, gradeTargets, type GradeTarget, type PlatformEntry } from '../roster/lab-columns.ts'
+import { gradeTargets, type GradeTarget } from '../roster/lab-columns.ts'
+import { normalizeGrade, readCell, roundsTo, type Cell } from '../roster/read-cell.ts'
 
 /** The grades and comments that we've exported to the platform for one student. */
 export type ExportRecord = Pick<StudentHistory, 'exported' | 'comments'>
@@ -16,16 +17,21 @@ export type ExportRecord = Pick<StudentHistory, 'exported' | 'comments'>
 export type UploadedGrade = StudentGrade & { readonly letter?: string | undefined }
 
 /** One student's cell in a grade column of the platform's gradebook. */
-export interface GradeCell {
+export interface GradeCell extends Cell {
   readonly target: GradeTarget
-  /** The cell's value when the roster was exported. */
-  readonly entry: string
   /** Our grade, scaled to the column. Undefined if we graded no work, or if a grade is still missing. */
   readonly grade: number | string | undefined
   /** We only write into a cell that is empty or holds a value that we're allowed to replace. */
   readonly isWritten: boolean
   /** Whether the platform has a grade that differs from ours and that we must not overwrite. */
   readonly isOverridden: boolean
+  /** Whether the entry is what a platform that shows fewer decimal places would make of a value that we wrote. */
+  readonly mayBeRounded: boolean
+}
+
+/** A number or an excusal that the instructor entered on the platform, and the labs that it covers. */
+export interface PlatformEntry extends Cell {
+  readonly labs: readonly string[]
 }
 
 const noExports: ExportRecord = { exported: [], comments: [] }
@@ -38,38 +44,40 @@ export function gradeCells(
 ): GradeCell[] {
   const labs = studentGrade.parts.map(({ lab }) => lab)
   return gradeTargets(sheet, labs).map((target) => {
-    const entry = entryIn(sheet, target, studentGrade.student.id)
+    const ours = valuesFor(target, exported)
+    const { entry, meaning } = readCell(sheet, target.column, studentGrade.student.id, ours)
     const points = scaledGrade(target, studentGrade)
     const grade = points === undefined ? undefined : (studentGrade.letter ?? points)
-    const isFree = isEmpty(entry) || valuesFor(target, exported).includes(normalizeGrade(entry))
-    const isWritten = grade !== undefined && isFree
-    const isOverridden = grade !== undefined && !isFree && normalizeGrade(entry) !== normalizeGrade(grade)
-    return { target, entry, grade, isWritten, isOverridden }
+    const isWritten = grade !== undefined && (meaning === 'empty' || meaning === 'ours')
+    // Where we write a letter, any other text is the instructor's letter.
+    const isGrade = isEdit({ meaning }) || (meaning === 'unknown' && typeof grade === 'string')
+    const isOverridden = grade !== undefined && isGrade && normalizeGrade(entry) !== normalizeGrade(grade)
+    const mayBeRounded = meaning === 'number' && ours.some((value) => roundsTo(value, entry))
+    return { target, entry, meaning, grade, isWritten, isOverridden, mayBeRounded }
   })
 }
 
-/** Whether the entry is a grade that we wrote, rather than the instructor's. */
-export function isOurEntry({ entry, labs }: PlatformEntry, { exported }: ExportRecord = noExports): boolean {
-  return exported.some(
-    (each) => each.labs.some((lab) => labs.includes(lab)) && each.values.includes(normalizeGrade(entry)),
-  )
+export function platformEntries(
+  sheet: ImportSheet,
+  labs: readonly string[],
+  student: string,
+  { exported }: ExportRecord = noExports,
+): PlatformEntry[] {
+  return gradeTargets(sheet, labs)
+    .map((target) => {
+      const own = exported.filter((each) => each.labs.some((lab) => target.labs.includes(lab)))
+      return { ...readCell(sheet, target.column, student, valuesFor(target, own)), labs: target.labs }
+    })
+    .filter(isEdit)
 }
 
-/** We normally avoid a column that already has grades, but not if those grades came from importing our file. */
-export function withOurColumns(sheet: ImportSheet, labs: readonly string[], history: ClassHistory): ImportSheet {
-  const exported = history.students.flatMap(([, student]) => student.exported)
-  const ours = new Set(
-    exported.filter((each) => each.labs.some((lab) => labs.includes(lab))).map(({ column }) => column),
-  )
-  return {
-    ...sheet,
-    marks: sheet.marks.map((column) => (ours.has(column.name) ? { ...column, isUsed: false } : column)),
-  }
+function isEdit({ meaning }: Pick<Cell, 'meaning'>): boolean {
+  return meaning === 'number' || meaning === 'excusal'
 }
 
 /**
  * Returns the final grade. If we must keep a different grade on the platform, we convert it to our points and use it
- * instead of our score. A status such as "EX" results in no score. Labs that share a column split its grade in
+ * instead of our score. An excusal results in no score. Labs that share a column split its grade in
  * proportion to their maximum points. The remarks quote `unedited`, the grade that we'd give without any such edits.
  */
 export function withPlatformGrades(
@@ -78,7 +86,11 @@ export function withPlatformGrades(
   exports?: ExportRecord,
   unedited = studentGrade,
 ): StudentGrade {
-  const cells = gradeCells(sheet, studentGrade, exports).filter(({ isOverridden }) => isOverridden)
+  const hasNoWork = ({ labs }: GradeTarget): boolean =>
+    studentGrade.parts.every(({ lab, entered }) => !labs.includes(lab) || entered !== undefined)
+  const cells = gradeCells(sheet, studentGrade, exports).filter(
+    ({ isOverridden, meaning, target }) => isOverridden || (meaning === 'number' && hasNoWork(target)),
+  )
   if (cells.length === 0) return studentGrade
   const scores = studentGrade.parts.map(({ lab, score, max }) => {
     const cell = cells.find(({ target }) => target.labs.includes(lab))
@@ -89,30 +101,33 @@ export function withPlatformGrades(
     ({ target, entry, grade }) =>
       `${target.labs.join(', ')}: ${describeOverride(entry, scaledGrade(target, unedited) ?? grade)}`,
   )
+  const parts = studentGrade.parts.map((part, i) => {
+    if (!cells.some(({ target }) => target.labs.includes(part.lab))) return { ...part, score: roundScore(part.score) }
+    const score = roundScore(scores[i]!)
+    return { ...part, points: part.entered === undefined ? part.points : score, score, isFromPlatform: true as const }
+  })
   return {
     ...studentGrade,
-    parts: studentGrade.parts.map((part, i) => ({
-      ...part,
-      score: roundScore(scores[i]!),
-      ...(cells.some(({ target }) => target.labs.includes(part.lab)) && { isFromPlatform: true }),
-    })),
+    parts,
+    points: studentGrade.points === null ? null : totalPoints(parts.map(({ points }) => points)),
     score: totalPoints(scores),
     remarks: [...studentGrade.remarks, ...remarks],
   }
 }
 
 /**
- * Converts the platform's entry to unrounded points out of `max`. Returns null for a status.
+ * Converts the platform's entry to unrounded points out of `max`. Returns null for an excusal.
  *
  * @param totalMax the maximum of all the grades that share the column
  */
-export function entryPoints({ entry, target }: GradeCell, max: number, totalMax = max): number | null {
-  const points = (Number(normalizeGrade(entry)) * max) / (target.column.max || totalMax)
-  return Number.isFinite(points) ? points : null
+export function entryPoints({ entry, meaning, target }: GradeCell, max: number, totalMax = max): number | null {
+  if (meaning === 'excusal' || totalMax === 0) return null
+  return (Number(normalizeGrade(entry)) * max) / (target.column.max || totalMax)
 }
 
 export function describeOverride(entry: string, grade: GradeCell['grade']): string {
-  return `the grade on the platform, "${safeLine(entry, 60)}", counts instead of Peerlab's ${formatGrade(grade!)}`
+  const replaced = grade === undefined ? '' : ` instead of Peerlab's ${formatGrade(grade)}`
+  return `the grade on the platform, "${safeLine(entry, 60)}", counts${replaced}`
 }
 
 /**
@@ -139,11 +154,9 @@ export function recordExport(
   before: ExportRecord = noExports,
 ): ExportRecord {
   const cells = gradeCells(sheet, studentGrade, before)
-  const exported = updateValues(before, cells, ({ entry, grade, isWritten }, known) => {
-    // Once the platform shows a grade that we exported, any change back to an older grade must have been made by the
-    // instructor.
-    const seen = known.indexOf(normalizeGrade(entry))
-    const possible = isEmpty(entry) ? known : seen < 0 ? [] : known.slice(seen)
+  const exported = updateValues(before, cells, (cell, known) => {
+    const { grade, isWritten } = cell
+    const possible = stillPossible(cell, known)
     return isWritten && possible.at(-1) !== normalizeGrade(grade) ? [...possible, normalizeGrade(grade)] : possible
   })
   const replaced = (commentIn(sheet, studentGrade).match(ourComment) ?? []).filter((text) => isOurs(text, before))
@@ -151,10 +164,15 @@ export function recordExport(
   return { exported, comments: [...new Set([...before.comments, ...comments])] }
 }
 
-/**
- * Lets us overwrite the platform's current grades for these labs, but not a grade that is entered there later. Text
- * such as Canvas's "EX" is a status rather than a grade, so we never overwrite it.
- */
+/** Returns those of the values that we've exported to a cell that a later export could still show. */
+function stillPossible({ entry, meaning, isOverridden }: GradeCell, known: readonly string[]): readonly string[] {
+  // Once the platform shows a grade that we exported, any change back to an older grade must have been made by the
+  // instructor.
+  if (meaning === 'ours') return known.slice(known.indexOf(normalizeGrade(entry)))
+  return isEdit({ meaning }) || isOverridden ? known.filter((value) => roundsTo(value, entry)) : known
+}
+
+/** Lets us overwrite the platform's current numbers for these labs, but not one that is entered there later. */
 export function allowReplacing(
   sheet: ImportSheet,
   studentGrade: StudentGrade,
@@ -162,8 +180,8 @@ export function allowReplacing(
   before = noExports,
 ): ExportRecord {
   const cells = gradeCells(sheet, studentGrade, before).filter(
-    ({ target, entry, grade, isWritten }) =>
-      grade !== undefined && !isWritten && !isStatusText(entry) && target.labs.some((lab) => labs.includes(lab)),
+    ({ target, meaning, grade }) =>
+      grade !== undefined && meaning === 'number' && target.labs.some((lab) => labs.includes(lab)),
   )
   return { comments: before.comments, exported: updateValues(before, cells, ({ entry }) => [normalizeGrade(entry)]) }
 }
@@ -188,7 +206,8 @@ export function platformChanges(
     })
   const cells = grades.flatMap(labeledCells)
   const changed = cells.filter(
-    ({ isWritten, entry, grade }) => isWritten && !isEmpty(entry) && normalizeGrade(entry) !== normalizeGrade(grade),
+    ({ isWritten, entry, meaning, grade }) =>
+      isWritten && meaning === 'ours' && normalizeGrade(entry) !== normalizeGrade(grade),
   )
   const kept = unedited.flatMap(labeledCells).filter(({ isOverridden }) => isOverridden)
   return [
@@ -196,7 +215,7 @@ export function platformChanges(
     ...changed.map(({ label, grade }) => `${label} → ${formatGrade(grade!)}`),
     ...(kept.length === 0 ? [] : ["Keeping these grades on the platform, because Peerlab didn't write them:"]),
     ...kept.map(({ label, grade }) => `${label} (Peerlab's grade is ${formatGrade(grade!)})`),
-    ...(kept.every(({ entry }) => isStatusText(entry))
+    ...(kept.every(({ meaning }) => meaning !== 'number')
       ? []
       : [`To replace them all, use --replace-grades with "class grade" or "class merge". ${advice}`]),
   ]
@@ -211,11 +230,11 @@ export function leftoverGrades(
   const lines = grades.flatMap((studentGrade) => {
     const { student } = studentGrade
     const record = exports.get(student.id)
-    return gradeCells(sheet, studentGrade, record).flatMap(({ target, entry, grade }) => {
+    return gradeCells(sheet, studentGrade, record).flatMap(({ target, entry, meaning, grade }) => {
       const { values = [], isWithheld } = record?.exported.find((each) => matchesTarget(target, each)) ?? {}
       // An empty cell is either from before the import or cleared since, so we only mention it once.
       const leftover =
-        isEmpty(entry) && !isWithheld ? values.at(-1) : values.find((each) => each === normalizeGrade(entry))
+        meaning === 'empty' && !isWithheld ? values.at(-1) : values.find((each) => each === normalizeGrade(entry))
       if (grade !== undefined || leftover === undefined) return []
       return `  ${safeLine(displayName(student), 100)}: ${leftover} in "${target.column.name}"`
     })
@@ -269,23 +288,8 @@ function updateValues(
   ]
 }
 
-/** Platforms export the 80 that we wrote as "80.00" or "80,00". */
-export function normalizeGrade(grade: GradeCell['grade']): string {
-  const text = String(grade)
-  return /^\d+(?:[.,]\d+)?$/.test(text) ? String(Number(text.replace(',', '.'))) : text
-}
-
 function formatGrade(grade: number | string): string {
   return typeof grade === 'number' ? formatNumber(grade) : grade
-}
-
-/** Blackboard writes "Needs Grading" where the instructor has entered nothing. */
-function isEmpty(entry: string): boolean {
-  return entry === '' || /^(?:needs grading|in progress|ungraded)\b/i.test(entry)
-}
-
-export function isStatusText(entry: string): boolean {
-  return !isEmpty(entry) && /\p{L}/u.test(entry)
 }
 
 function commentIn({ comments, entries }: ImportSheet, { student }: StudentGrade): string {

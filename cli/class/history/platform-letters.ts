@@ -3,8 +3,9 @@ import { roundToHundredths } from '../grades/points.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
 import { letterGradeName } from '../roster/named-columns.ts'
+import { normalizeGrade } from '../roster/read-cell.ts'
 import { letterFor, type LetterGrade } from '../term/term-rules.ts'
-import { normalizeGrade, valuesFor, type ExportRecord } from './platform-grades.ts'
+import { valuesFor, type ExportRecord } from './platform-grades.ts'
 
 /** Canvas's default scheme, and the percentage that `GradingStandard#grade_to_score` gives each of its letters. */
 const defaultLetters = ['A', 'A-', 'B+', 'B', 'B-', 'C+', 'C', 'C-', 'D+', 'D', 'D-', 'F']

@@ -120,7 +120,7 @@ function checkSettings(first: Shard, other: Shard): void {
 
 /** Drops what a shard remembers from its earlier runs, because another shard may be in a new directory. */
 function withoutPast(settings: unknown): unknown {
-  const remembered = ['missingRows', 'earlierRows', 'earlierNames', 'sheets', 'heldInputs']
+  const remembered = ['missingRows', 'earlierRows', 'earlierNames', 'sheets', 'heldInputs', 'targets']
   return JSON.parse(
     JSON.stringify(settings ?? null, (key, value: unknown) => (remembered.includes(key) ? undefined : value)),
   )

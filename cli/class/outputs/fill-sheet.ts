@@ -61,6 +61,7 @@ export function describeGradeColumns(
   if (sheet.usesScale === true)
     return [`Skipping gradebook-${platform}.csv, because the assignment uses a scale and can't take points.`]
   const targets = gradeTargets(sheet, labs)
+  if (targets.length === 0) return []
   const destinations = targets.map(({ column, labs: columnLabs, isNew }) => {
     const forLabs = targets.length === 1 ? '' : ` for ${columnLabs.join(' and ')}`
     const columnName = isNew ? `a new column named "${column.name}"` : `"${column.name}"`

@@ -6,8 +6,6 @@ import {
   describeOverride,
   entryPoints,
   gradeCells,
-  isOurEntry,
-  isStatusText,
   leftoverGrades,
   platformChanges,
   recordExport,
@@ -18,21 +16,16 @@ import {
 import { withOurLetters } from '../history/platform-letters.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { columnTitle, letterGradeName } from '../roster/named-columns.ts'
-import { formatOf } from '../roster/platform-sheets.ts'
-import { findSheet, type ScoredOutcome } from '../term/scored-assignment.ts'
+import { isWorksheet } from '../roster/platform-sheets.ts'
+import { normalizeGrade } from '../roster/read-cell.ts'
+import type { ScoredOutcome } from '../term/scored-assignment.ts'
 import { gradeTermAsOne, type GradedScores } from '../term/scored-grades.ts'
 import type { TermResults } from '../term/term-results.ts'
 import { fillSheet } from './fill-sheet.ts'
+import { findDoubt, type PlatformDoubt } from './platform-doubts.ts'
 
 /** Returns the labs in which we may overwrite a student's grade on the platform, even if we didn't write that grade. */
 export type ReplaceLabs = (studentId: string) => readonly string[]
-
-/** A grade on the platform that we keep there, but that doesn't count. */
-export interface UncountedEntry {
-  readonly student: string
-  readonly assignment: string
-  readonly entry: string
-}
 
 interface ImportFile {
   /** The assignment whose directory gets the file. Default: it goes in the results directory. */
@@ -45,6 +38,8 @@ interface ImportFile {
   readonly advice?: string
   /** See {@link fillSheet}. */
   readonly original?: ImportSheet
+  /** Set if an entry only counts in a cell that we've written to. */
+  readonly needsRecord?: true
 }
 
 /** Fills in the platform's gradebooks, and keeps track of the cells that we've written. */
@@ -53,7 +48,7 @@ export class PlatformExport {
   readonly files = new Map<string, string>()
   /** Lines that list the platform's grades that an import will change, and those that we keep. */
   readonly notes: string[] = []
-  readonly uncounted: UncountedEntry[] = []
+  readonly doubts: PlatformDoubt[] = []
   /** The grades behind each file, by its title. */
   readonly grades = new Map<string | undefined, readonly UploadedGrade[]>()
   /** The records as the last run left them. */
@@ -112,27 +107,29 @@ export class PlatformExport {
    * wrote earlier, by student ID. Other entries don't count, because they may be stale copies from before we had a file.
    */
   addScores({ assignment, grades }: GradedScores): Map<string, ScoredOutcome> {
-    const { name } = assignment
-    const sheet = findSheet(assignment)
+    const { name, sheet } = assignment
     const edits = new Map<string, ScoredOutcome>()
     if (!takesPoints(sheet)) return edits
     for (const grade of grades) this.#followColumn(sheet, grade)
-    const records = this.#write(sheet, grades, { directory: name, title: name })
+    const records = this.#write(sheet, grades, { directory: name, title: name, needsRecord: true })
     for (const grade of grades) {
       const { id } = grade.student
       const record = records.get(id)!
       const cell = gradeCells(sheet, grade, record)[0]!
-      const contradictsAbsence = grade.score !== null && cell.grade === undefined && cell.entry !== ''
       if (cell.isOverridden && record.exported.length > 0) {
         edits.set(id, {
           score: entryPoints(cell, assignment.max),
           remarks: [...grade.remarks, describeOverride(cell.entry, cell.grade)],
         })
-      } else if (cell.isOverridden || contradictsAbsence) {
-        this.uncounted.push({ student: id, assignment: name, entry: cell.entry })
       }
     }
     return edits
+  }
+
+  /** Lists the numbers that the platform already has for an assignment that we haven't graded yet. */
+  addUngraded(sheet: ImportSheet | undefined, title: string, grades: readonly StudentGrade[]): void {
+    if (!takesPoints(sheet)) return
+    for (const grade of grades) this.#review(sheet, grade, this.#recordFor(sheet, grade), { title })
   }
 
   /** Letters get their own file, so that a platform that refuses them still takes the numbers. */
@@ -142,12 +139,12 @@ export class PlatformExport {
     const totals = gradeTermAsOne(term)
     this.#write(sheet, totals, { title: 'Term grade', advice })
     // A worksheet has only one grade column, so the letter is in its comment.
-    if (term.rules.letters.length === 0 || formatOf(sheet).isForOneAssignment === true) return
+    if (term.rules.letters.length === 0 || isWorksheet(sheet)) return
     const letters = totals.map((total, i): UploadedGrade => {
-      // A student whose term grade is a status on the platform, such as "EX", gets no letter.
-      const hasStatus = isStatusText(gradeCells(sheet, total)[0]!.entry)
+      // A student whose term grade is excused on the platform gets no letter.
+      const isExcused = gradeCells(sheet, total)[0]!.meaning === 'excusal'
       const grade = { ...total, parts: [{ ...total.parts[0]!, lab: letterGradeName }] }
-      return hasStatus ? withoutUpload(grade) : { ...grade, letter: term.students[i]!.letter ?? undefined }
+      return isExcused ? withoutUpload(grade) : { ...grade, letter: term.students[i]!.letter ?? undefined }
     })
     const lettersSheet = withOurLetters(sheet, [...scales, term.rules.letters], this.#records)
     const fix =
@@ -158,17 +155,18 @@ export class PlatformExport {
 
   /** Returns what we had exported to the sheet's cells before this run, by student ID. */
   #write(sheet: ImportSheet, grades: readonly UploadedGrade[], options: ImportFile): Map<string, ExportRecord> {
-    const { directory, title, stem = 'gradebook', advice = 'To replace one, use "class set".' } = options
+    const { directory, title, needsRecord, stem = 'gradebook', advice = 'To replace one, use "class set".' } = options
     const records = new Map<string, ExportRecord>()
     for (const grade of grades) {
       const { id } = grade.student
       const others = this.record(id).exported.filter((each) => !isAbout(each, grade))
       const record = this.#recordFor(sheet, grade)
       const { exported, comments } = recordExport(sheet, grade, record)
-      // A cell only has a record once we've written to it.
-      const own = exported.filter(({ values }) => values.length > 0 || record.exported.length > 0)
+      // Where it doesn't make an entry count, a record without values still remembers the column.
+      const own = exported.filter(({ values }) => !needsRecord || values.length > 0 || record.exported.length > 0)
       this.#records.set(id, { comments, exported: [...others, ...own] })
       records.set(id, record)
+      this.#review(options.original ?? sheet, grade, record, options)
     }
     const file = `${stem}-${sheet.platform}.csv`
     const text = fillSheet(sheet, grades, records, options.original)
@@ -184,17 +182,28 @@ export class PlatformExport {
     return records
   }
 
+  #review(sheet: ImportSheet, grade: UploadedGrade, record: ExportRecord, { title, needsRecord }: ImportFile): void {
+    for (const cell of gradeCells(sheet, grade, record)) {
+      const kind = findDoubt(sheet, grade, cell, !needsRecord || record.exported.length > 0)
+      const column = `${title ?? cell.target.labs.join(', ')}, in "${cell.target.column.name}"`
+      if (kind !== undefined) this.doubts.push({ kind, column, student: grade.student, entry: cell.entry })
+    }
+  }
+
   /**
    * If an assignment moves to another column, it may replace what we wrote there for another one. Any other entries that
    * were already there aren't edits of its grades.
    */
   #followColumn(sheet: ImportSheet, grade: StudentGrade): void {
     const { id } = grade.student
-    const { isOverridden, target, entry } = gradeCells(sheet, grade, this.#recordFor(sheet, grade))[0]!
+    const { isOverridden, target, entry, meaning } = gradeCells(sheet, grade, this.#recordFor(sheet, grade))[0]!
     const isInColumn = ({ column }: ExportedGrades): boolean => columnTitle(column) === columnTitle(target.column.name)
-    const earlier = formatOf(sheet).isForOneAssignment ? undefined : this.#earlier.get(id)
+    const earlier = isWorksheet(sheet) ? undefined : this.#earlier.get(id)
     const inherited = (earlier?.exported ?? []).filter(
-      (each) => isInColumn(each) && !isAbout(each, grade) && (entry === '' || isOurEntry({ ...each, entry }, earlier)),
+      (each) =>
+        isInColumn(each) &&
+        !isAbout(each, grade) &&
+        (meaning === 'empty' || each.values.includes(normalizeGrade(entry))),
     )
     const isStale = (each: ExportedGrades): boolean =>
       inherited.includes(each) || (isOverridden && isAbout(each, grade) && !isInColumn(each))
@@ -212,11 +221,11 @@ export class PlatformExport {
 }
 
 function withoutUpload(grade: StudentGrade): StudentGrade {
-  return { ...grade, parts: grade.parts.map((part) => ({ ...part, isGraded: false })) }
+  return { ...grade, parts: grade.parts.map((part) => ({ ...part, score: null, isGraded: false })) }
 }
 
 function takesPoints(sheet: ImportSheet | undefined): sheet is ImportSheet {
-  return sheet !== undefined && sheet.usesScale !== true
+  return sheet?.targets !== undefined && sheet.usesScale !== true
 }
 
 /** Every Moodle worksheet calls its column "Grade", so only the labs tell two assignments' cells apart. */

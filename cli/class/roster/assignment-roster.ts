@@ -2,7 +2,7 @@ import { formatNames } from '../../shared/format-names.ts'
 import { matchRosters } from '../history/match-rosters.ts'
 import { formerRows, withPastOf } from './identity.ts'
 import type { ImportSheet } from './import-sheet.ts'
-import { formatOf } from './platform-sheets.ts'
+import { isWorksheet } from './platform-sheets.ts'
 import type { TimeOptions } from './roster-times.ts'
 import type { Roster } from './roster.ts'
 import { studentDeadline, displayName, type Student } from './student.ts'
@@ -25,7 +25,7 @@ export function withAssignmentRow(student: Student, row: Student | undefined): S
 
 /** Returns a platform's gradebook if several assignments can share it. None of them may claim an unrelated column. */
 export function classWideSheet(sheet: ImportSheet | undefined): ImportSheet | undefined {
-  if (sheet === undefined || formatOf(sheet).isForOneAssignment === true) return undefined
+  if (sheet === undefined || isWorksheet(sheet)) return undefined
   return { ...sheet, marks: sheet.marks.map((column) => ({ ...column, isUsed: true })) }
 }
 

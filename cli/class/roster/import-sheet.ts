@@ -19,6 +19,8 @@ export interface ImportSheet {
   readonly usesScale?: true
   /** The columns that the instructor chose with --columns, and those that are named after a grade that isn't a lab's. */
   readonly chosen?: ChosenColumns
+  /** The columns that receive the class's grades. Absent until `chooseColumns` has settled them. */
+  readonly targets?: ChosenColumns
 }
 
 export interface GradeColumn {

@@ -1,5 +1,6 @@
 import { detectFormat } from './platform-sheets.ts'
 import { headersFor, normalizeHeader } from './column-names.ts'
+import type { ImportSheet } from './import-sheet.ts'
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table } from './read-table.ts'
 import type { Student } from './student.ts'
@@ -146,4 +147,19 @@ export function extensionIn(cell: string): string | undefined {
   if (firstDigit < 0) return note
   const starts = [0, ...[...text.slice(0, firstDigit).matchAll(/[ :]/g)].map(({ index }) => index + 1), firstDigit]
   return starts.map((start) => text.slice(start)).find((date) => parseDate(date, undefined) !== undefined) ?? note
+}
+
+const noNames = ['No', 'Nein', 'Non', 'Nee', 'Não', 'Nej', 'Nu', 'Нет', 'Hayır', 'Ні', 'いいえ', '아니오', '否']
+
+/**
+ * Whether a student's "Grade can be changed" cell says no, as it does after an override in Moodle's gradebook. In any
+ * language, that column follows the maximum grade, or the marking workflow's state after it (`gradingtable.php`).
+ */
+export function isLocked({ platform, header, rows }: ImportSheet, student: string): boolean {
+  if (platform !== 'moodle') return false
+  const names = header.map(normalizeHeader)
+  const max = names.findIndex((name) => headersFor('most').includes(name))
+  const columns = [names.indexOf('grade can be changed'), ...(max < 0 ? [] : [max + 1, max + 2])]
+  const cells = rows.find(([id]) => id === student)?.[1] ?? []
+  return columns.some((column) => noNames.includes(cells[column] ?? ''))
 }

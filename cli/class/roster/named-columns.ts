@@ -11,6 +11,13 @@ export const formerGradeName = '(former grade)'
 
 export type ChosenColumns = readonly (readonly [grade: string, column: string])[]
 
+/** Returns a grade's key in `columns`. A key that's short for one of the class's labs stays so. */
+export function columnKey(grade: string, labs: readonly string[]): string {
+  if (grade === termGradeName) return 'grade'
+  if (grade === letterGradeName) return 'letter'
+  return labs.some((lab) => lab !== grade && lab.includes(grade)) ? `${grade} assignment` : grade
+}
+
 /** Returns a header without the platform's additions, so that `Talk (101)` becomes `talk`. */
 export function columnTitle(header: string): string {
   return normalizeHeader(header.replace(/\s*(?:\(\d+\)|\[Total Pts.*|(?:Points|Text) Grade.*)$/i, ''))

@@ -121,6 +121,11 @@ export function formatOf({ platform }: Pick<PlatformSheet, 'platform'>): Platfor
   return platformSheets.find((each) => each.platform === platform)!
 }
 
+/** Whether the sheet covers one assignment, as Moodle's does, rather than a whole course. */
+export function isWorksheet(sheet: Pick<PlatformSheet, 'platform'>): boolean {
+  return formatOf(sheet).isForOneAssignment === true
+}
+
 /** Returns a warning if the platform would ignore this column of an import file. */
 export function warnIfIgnored(sheet: Pick<PlatformSheet, 'platform'>, header: string): string[] {
   const words = formatOf(sheet).reservedWords?.exec(header)?.[0]

@@ -2,7 +2,6 @@ import type { ClassSettings } from '../grades/class-settings.ts'
 import { indexSubmissions } from '../grades/ownership.ts'
 import { moveRecords, type StudentMoves } from '../history/follow-students.ts'
 import { emptyHistory } from '../history/history.ts'
-import { withOurColumns } from '../history/platform-grades.ts'
 import { updateUploads } from '../history/update-uploads.ts'
 import { codeKey, uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
 import { arrangeVersions, reasonToKeep } from '../submissions/versions.ts'
@@ -31,10 +30,7 @@ export function buildTerm(declaration: Declaration): BuiltTerm {
   const assignments = parts.map(({ assignment }) => assignment)
   const declaredLabs = labAssignments({ assignments }).flatMap(({ labs }) => labs)
   const isUndeclared = ({ lab }: LabSubmission): boolean => !declaredLabs.includes(lab)
-  const listed = listSubmissions({ assignments })
-  const { sheet, hasTermGrade } = declaration.settings
-  const labsSheet = sheet && !hasTermGrade && { sheet: withOurColumns(sheet, listed.labs, history) }
-  const settings = { ...declaration.settings, ...listed, ...labsSheet }
+  const settings = { ...declaration.settings, ...listSubmissions({ assignments }) }
   const { students, formerStudents, ...moved } = moveRecords(earlier, settings)
   return {
     ...moved,
@@ -79,7 +75,7 @@ function buildLabs(
   { earlier, settings, editTimes }: Declaration,
 ): { assignment: LabAssignment; uploads: readonly LabSubmission[]; work: LabSubmission[]; kept: KeptWork[] } {
   const { downloads, isFromEarlierDownload: _earlier, isUnlisted: _unlisted, isResubmission, ...assignment } = declared
-  const { labs, sheet } = assignment.settings
+  const { labs } = assignment.settings
   const isOwn = ({ lab }: LabSubmission): boolean => assignment.labs.includes(lab)
   const run = { ...settings, lastRunAt: earlier?.settings.asOf, editTimes }
   const { uploads, counted: versions } = updateUploads(earlier?.uploads.filter(isOwn) ?? [], declared, run)
@@ -88,10 +84,9 @@ function buildLabs(
   const index = indexSubmissions([...downloads.flat(), ...versions], assignment.settings)
   const work = withLastDigests(arrangeVersions(versions), earlier?.labSubmissions.filter(isOwn) ?? [])
   const counted = work.filter(({ submission, lab }) => labs.includes(lab) && index.submissions.includes(submission))
-  const ownSheet = sheet && { sheet: withOurColumns(sheet, labs, earlier?.history ?? emptyHistory) }
   const hasDownload = downloads.length > 0 && !isResubmission
   return {
-    assignment: { ...assignment, hasDownload, settings: { ...assignment.settings, ...index, ...ownSheet } },
+    assignment: { ...assignment, hasDownload, settings: { ...assignment.settings, ...index } },
     uploads,
     work,
     kept: isResubmission ? [] : findKeptWork(counted, listed),

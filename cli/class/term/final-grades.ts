@@ -1,22 +1,20 @@
-import { safeLine } from '../../../shared/safe-text.ts'
 import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
 import type { Review } from '../grades/reviews.ts'
 import type { GradeRow, LabGrade, ManualGrade } from '../grades/student-grade.ts'
 import type { StudentHistory } from '../history/history.ts'
 import { listUploadRows, type UploadRow } from '../history/upload-rows.ts'
-import type { PlatformExport, UncountedEntry } from '../outputs/platform-export.ts'
+import type { PlatformExport } from '../outputs/platform-export.ts'
 import { scoredAssignments, type Assignment, type StoredTerm } from './assignment.ts'
 import { compareExtensions } from './disputed-extensions.ts'
 import { compareWithFiles } from './files-alone.ts'
 import { withFindings } from './grade-differences.ts'
 import { codeReportFinder, combineGrades, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
-import { gradeScored, type GradedScores } from './scored-grades.ts'
+import { gradeScored, withoutScores, type GradedScores } from './scored-grades.ts'
 import type { SettleGrade } from './spend-late-days.ts'
 import type { AssignmentGrade, TermResults } from './term-results.ts'
 import {
   groupReviews,
   mergeReviews,
-  review,
   reviewAbsences,
   reviewConflicts,
   reviewDecreases,
@@ -52,7 +50,6 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
       ...reviewOverrides(row, automatic.rows[i]!),
       ...reviewAbsences(row, stored.assignments),
       ...reviewConflicts(row, scoredAssignments(stored)),
-      ...reviewUncounted(row, platform.uncounted),
     ]),
     ...final.assignments.flatMap(reviewGroups),
   ]
@@ -67,7 +64,8 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
   const earlierReviews = byGrade.filter((all) => !all.some(isListed)).map(mergeReviews)
   const reportOn = codeReportFinder(stored, report)
   const uploadRows = final.assignments.flatMap((each) => listUploadRows(stored, each, reportOn))
-  return { ...final, timeReviews, uploadRows, grades: { ...final.grades, reviews: listed, earlierReviews } }
+  const grades = { ...final.grades, reviews: listed, earlierReviews, platformDoubts: platform.doubts }
+  return { ...final, timeReviews, uploadRows, grades }
 }
 
 /** Like {@link gradeAssignments}, but also says which grades another reading of the instructor's files would change. */
@@ -102,17 +100,13 @@ export function exportGrades(
   const withEdits = { ...term, assignments: term.assignments.map((each) => edited.get(each) ?? each) }
   const final = gradeTerm(withEdits, report, platform, gradeLabs)
   if (final.term.hasTermGrade) platform.addTerm(term.settings.sheet, final.term, term.history.letterScales)
+  for (const assignment of final.term.hasTermGrade ? term.assignments : []) {
+    const { kind, name, labs } = assignment
+    if (kind === 'labs' ? assignment.settings.labs.length > 0 : edited.has(assignment) || assignment.mightBe) continue
+    const grades = final.rows.map(({ student }) => withoutScores(student, kind === 'labs' ? labs : [name]))
+    platform.addUngraded(kind === 'labs' ? assignment.settings.sheet : assignment.sheet, name, grades)
+  }
   return { ...final, scored: gradeAllScored(withEdits) }
-}
-
-function reviewUncounted({ student, parts }: GradeRow, entries: readonly UncountedEntry[]): Review[] {
-  return entries
-    .filter((each) => each.student === student.id)
-    .map(({ assignment, entry }) => {
-      const part = parts.find(({ lab }) => lab === assignment)!
-      const reason = `the platform has "${safeLine(entry, 60)}", which doesn't count, because it isn't an edit of Peerlab's grade`
-      return review(student, part, reason)
-    })
 }
 
 function excuses({ kind, name, labs, excused }: Assignment, { student, lab }: Review): boolean {

@@ -1,7 +1,6 @@
 /** Exams and imported grades, and what they share with lab assignments. The field names are stored as JSON. */
 import type { ExamQuestion } from '../../../course/labs/exam/question.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
-import { claimColumn, formerGradeName } from '../roster/named-columns.ts'
 import type { Student } from '../roster/student.ts'
 
 export interface AssignmentBase {
@@ -105,14 +104,6 @@ export interface GradedAnswer {
 
 export function listSources({ source = [] }: ScoredAssignment): readonly string[] {
   return typeof source === 'string' ? [source] : source
-}
-
-/** Returns its sheet, in which a renamed assignment keeps the column that has its old name. */
-export function findSheet({ name, earlierNames, sheet }: ScoredAssignment): ImportSheet | undefined {
-  if (sheet === undefined) return undefined
-  const headers = sheet.marks.map((column) => column.name)
-  const chosen = (sheet.chosen ?? []).filter(([grade]) => grade !== formerGradeName)
-  return { ...sheet, chosen: claimColumn(chosen, headers, name, earlierNames) }
 }
 
 export function findBreakdown({ scores }: ScoredAssignment, studentId: string): ExamScore | undefined {

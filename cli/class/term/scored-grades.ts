@@ -33,6 +33,12 @@ export function gradeScored(assignment: ScoredAssignment, { settings, manualGrad
   })
 }
 
+/** Returns an empty grade for each of the labs, or for the exam or imported grade, that an assignment is waiting for. */
+export function withoutScores(student: Student, names: readonly string[]): StudentGrade {
+  const grades = names.map((name) => toStudentGrade(student, { name, score: null, max: 0, remarks: [] }))
+  return { ...grades[0]!, parts: grades.flatMap(({ parts }) => parts) }
+}
+
 /** Returns every student's weighted grade out of 100, with their letter as its remark. */
 export function gradeTermAsOne({ students }: TermResults): StudentGrade[] {
   return students.map(({ student, grade, letter }) => {

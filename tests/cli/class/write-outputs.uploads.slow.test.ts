@@ -98,7 +98,7 @@ describe('a grade on the platform', () => {
   it('is kept and listed for review, but never counts, if it was there before ours', async () => {
     const runs = createClass(canvas('talk (101)', '20', '15'))
     await runs.gradeFile(talkOnly)
-    expect((await runs.gradeFile()).output).toContain('the platform has "15"')
+    expect((await runs.gradeFile()).output).toContain(`These entries don't count: Ann (ann) has "15".`)
     expect(runs.byId('grade')).toEqual({ ann: '90', bob: '' })
     expect(runs.column('talk/gradebook-canvas.csv', 'talk (101)')).toEqual(['20', '15', ''])
     await runs.gradeFile(talkOnly, { replaceGrades: true })

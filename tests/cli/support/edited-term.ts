@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { expectedGrades } from './expected-grades.ts'
 import { checkCodeSlip, checkFilesAlone } from './files-alone.ts'
 import { followAdvice, readEntries } from './follow-advice.ts'
+import { checkEntries } from './platform-entries.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 import { letterScales } from './random-term.ts'
 import { Canvas, ClassDirectory } from './term-directory.ts'
@@ -48,6 +49,7 @@ export async function checkTerm(term): Promise<void> {
       assert(!readFileSync(directory.at(directory.names.results, 'class.sqlite'), 'latin1').includes(tmpdir()))
     }
     await checkCodeSlip({ model, directory }, term.codeSlip)
+    if (canvas) await checkEntries({ model, directory, canvas }, term.entries)
   } catch (cause) {
     throw new Error([...model.story, cause.message].join('\n'), { cause })
   }
@@ -113,7 +115,8 @@ function without(students: number[], entries): number[] {
 
 function checkGrades({ model, directory, canvas }, students: number[], output: string, mayBeEmpty = false): void {
   const rows = directory.readCsv('gradebook.csv')
-  const files = canvas ? Object.entries(directory.readImports()) : []
+  const uploads = canvas ? directory.readImports() : {}
+  canvas?.checkImports(uploads)
   const findWrong = (student: number, { cells, imports }): string[] => {
     const wrong: string[] = []
     const compare = (place: string, actual = '', expected = ''): void => {
@@ -123,7 +126,7 @@ function checkGrades({ model, directory, canvas }, students: number[], output: s
     const row = rows.find(({ id }) => id === model.students[student].id)
     for (const column of [...model.listed.map((each) => each.name), 'grade', 'letter'])
       compare(column, row[column], cells[column])
-    for (const [path, columns] of files) {
+    for (const [path, columns] of Object.entries(uploads)) {
       for (let i = 0; i < Math.max(columns.length, imports[path]?.length ?? 0); i++) {
         const { header, max = 100, cells: { [student]: cell } = [] } = columns[i] ?? {}
         const value = imports[path]?.[i]

@@ -129,6 +129,15 @@ const randomTerm = fc.record({
     assignment: labs,
     student,
   }),
+  /** What the gradebook on Canvas has at the end, besides automatic zeros for missing work. */
+  entries: upTo(
+    4,
+    fc.record({
+      column: fc.nat(8),
+      student,
+      entry: fc.constantFrom('0.00', '150.00', 'EX', 'N/A', 'F', '75.00%', 'complete', 'In Progress'),
+    }),
+  ),
 })
 
 /** Returns each term after its number. A seed gives the same first terms for any count. */

@@ -3,10 +3,12 @@ import type { ClassSettings } from '../../../cli/class/grades/class-settings.ts'
 import type { ManualGrade } from '../../../cli/class/grades/student-grade.ts'
 import { emptyHistory } from '../../../cli/class/history/history.ts'
 import { PlatformExport } from '../../../cli/class/outputs/platform-export.ts'
+import type { ImportSheet } from '../../../cli/class/roster/import-sheet.ts'
 import { dayMs } from '../../../cli/class/roster/timestamps.ts'
 import { uploadName, type LabSubmission } from '../../../cli/class/submissions/lab-submission.ts'
 import type { Assignment, AssignmentSettings, LabAssignment, StoredTerm } from '../../../cli/class/term/assignment.ts'
 import type { ScoredAssignment } from '../../../cli/class/term/scored-assignment.ts'
+import { chooseColumns } from '../../../cli/class/term/choose-columns.ts'
 import { finalGrades, type FinalGrades } from '../../../cli/class/term/final-grades.ts'
 import type { LabReport } from '../../../cli/grading/report.ts'
 import { labSubmissionOf, studentOf, settingsOf } from './class-data.ts'
@@ -85,7 +87,17 @@ export function gradeTerm(
     if (points === undefined) return undefined
     return { lab, score: points, tasks: [], challenge: medal && { medal } } as LabReport
   }
-  return finalGrades(stored, report, new PlatformExport(new Map()))
+  return finalGrades(
+    chooseColumns(stored, { ...stored, history: emptyHistory }).term,
+    report,
+    new PlatformExport(new Map()),
+  )
+}
+
+/** Chooses the sheet's columns for these grades, as the first run without a class file does. */
+export function withTargets(sheet: ImportSheet, ...labs: string[]): ImportSheet {
+  const term = { settings: settingsOf({ labs, sheet }), assignments: [], history: emptyHistory }
+  return chooseColumns(term).term.settings.sheet
 }
 
 function withSubmissions(assignment: LabAssignment, submitted: Work[]): LabAssignment {

@@ -41,11 +41,22 @@ function labFiles(lab: string, code, extras: string[]): Record<string, string> {
 
 /** A gradebook on Canvas, with each student's cells by their position. */
 export class Canvas {
-  readonly columns = ['Gossip (1)', 'Partitions (2)', 'Eclipse (3)', 'Letter grade (4)'].map((header) => ({
-    header,
-    max: 100,
-    cells: [],
-  }))
+  readonly columns = [
+    ...['Gossip (1)', 'Partitions (2)', 'Eclipse (3)', 'Letter grade (4)'].map((header) => ({
+      header,
+      max: 100,
+      cells: [],
+    })),
+    { header: 'Gossip reading quiz (5)', max: 5, cells: ['5.00', '2.00'], isOthers: true },
+    { header: 'Lab 5 report (6)', max: 20, cells: [], isOthers: true },
+  ]
+
+  checkImports(uploads): void {
+    const headers = Object.values(uploads).flatMap((columns) => columns.map(({ header }) => header))
+    const isAllowed = (header: string, i: number): boolean =>
+      headers.indexOf(header) === i && !this.columns.some((column) => column.header === header && column.isOthers)
+    assert(headers.every(isAllowed), `An import touches another assignment's column: ${headers.join(', ')}`)
+  }
 
   /** Canvas keeps a letter as the points at the top of its range. */
   importFiles(uploads, letters): void {
@@ -58,6 +69,9 @@ export class Canvas {
       const column = this.columns.find(isNamed)
       for (const [i, cell] of cells.entries()) if (cell) column.cells[i] = Number(points[cell] ?? cell).toFixed(2)
     }
+    // On a first run, Peerlab would have to ask about this one.
+    if (!this.columns.some(({ header }) => header === 'Lab 3 (99)'))
+      this.columns.push({ header: 'Lab 3 (99)', max: 10, cells: ['1.00'], isOthers: true })
   }
 }
 
@@ -144,6 +158,7 @@ export class ClassDirectory {
       const plan = await planGrading(request, now, { createGrader: () => keywordGrader() })
       const isContradiction = /participant numbers|Canvas marks/.test(plan.warning?.message)
       assert(!isContradiction || this.#model.listed.some(({ work }) => work?.mayAsk([0, 1, 2])), plan.warning?.message)
+      assert(plan.earlier === undefined || !plan.warning?.fix.includes('add columns'), plan.warning?.message)
       // Going on stores every slip. Also, among three students, two trigger the warnings about most of the class.
       await gradeClass(context, { ...plan, warning: undefined }, () => keywordGrader())
       return { exitCode: Number(process.exitCode ?? 0), output: said() }

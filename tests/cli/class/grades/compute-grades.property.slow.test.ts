@@ -12,6 +12,7 @@ import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { labSubmissionOf, studentOf, settingsOf } from '../../support/class-data.ts'
 import { reportOf } from '../../support/class.ts'
+import { withTargets } from '../../support/term-data.ts'
 
 const manifests = [findManifest('03-gossip'), findManifest('04-partitions')]
 const labs = manifests.map(({ id }) => id)
@@ -186,8 +187,9 @@ it("the gradebook has each student's total, labs, and tasks in the right row and
 it("a platform's gradebook gets each lab's score after the penalty, scaled to that lab's column", () => {
   const header = 'Student,ID,SIS Login ID,Section,Partitions (8),Gossip (7)\n    Points Possible,,,,50,20'
   const { sheet } = parseRoster([header, ...ids.map((id) => `${id},${id},${id},1,,`)].join('\n'), 'canvas.csv')
+  const chosen = withTargets(sheet!, '03-gossip', '04-partitions')
   forAllClasses((course) => {
-    const [, ...rows] = parse<Record<string, string>>(fillSheet(sheet!, grade(course).all), { columns: true })
+    const [, ...rows] = parse<Record<string, string>>(fillSheet(chosen, grade(course).all), { columns: true })
     for (const student of course.roster) {
       const [gossip, partitions] = expectedLabs(course, student)
       const cells = rows.find(({ ID }) => ID === student.id)!

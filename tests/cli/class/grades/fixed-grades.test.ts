@@ -6,7 +6,7 @@ const inputs = {
   student: studentOf('ann'),
   work: [{ lab: 'a', isWork: false }],
   manualGrades: [],
-  entered: [{ entry: 'EX', labs: ['a', 'b'] }],
+  entered: [{ entry: 'EX', meaning: 'excusal', labs: ['a', 'b'] }],
 }
 
 it("keeps the platform's entry for every lab in its column if the student has no work", () => {

@@ -7,6 +7,7 @@ import { describeGradeColumns, fillSheet } from '../../../../cli/class/outputs/f
 import type { ImportSheet } from '../../../../cli/class/roster/import-sheet.ts'
 import { csvRows } from '../../../../cli/shared/csv-cells.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
+import { withTargets } from '../../support/term-data.ts'
 
 const gossip = '03-gossip'
 const partitions = '04-partitions'
@@ -72,7 +73,7 @@ describe.each(Object.entries(platforms))('the gradebook for %s', (platform, { pe
         const text = csvRows([header, ...(above === undefined ? [] : [above(max)]), ...rows])
         const roster = parseRoster(text, 'r.csv')
         const grades = roster.students.map(({ id }, i) => gradeOf(id, { [gossip]: students[i]!.score }))
-        const [, ...filled] = parse(fillSheet(roster.sheet!, grades)) as string[][]
+        const [, ...filled] = parse(fillSheet(withTargets(roster.sheet!, gossip), grades)) as string[][]
         const expected = students.map(({ score, before }, i) => {
           const grade =
             score === undefined || before !== 0 ? before || '' : max === 0 ? score : Math.round(score * max) / 100
@@ -99,7 +100,7 @@ function sheetWith(columns: readonly string[], entries: readonly string[] = [], 
 describe('choosing the gradebook column for a lab', () => {
   /** Returns the columns that receive these labs' grades. A `+` prefix marks a new column. */
   const columnsFor = (columns: readonly string[], labs: readonly string[], chosen?: string): string[] => {
-    const [description = ''] = describeGradeColumns(sheetWith(columns, [], chosen), labs)
+    const [description = ''] = describeGradeColumns(withTargets(sheetWith(columns, [], chosen), ...labs), labs)
     return [...description.matchAll(/(a new column named )?"([^"]+)"/g)].map(
       ([, isNew, name]) => `${isNew ? '+' : ''}${name}`,
     )
@@ -119,11 +120,6 @@ describe('choosing the gradebook column for a lab', () => {
     },
   )
 
-  it('when two headers match a lab, picks the one with the word "lab", or adds a column if both have that word', () => {
-    expect(columnsFor(['Gossip quiz (1)', 'Gossip lab (2)'], [gossip])).toEqual(['Gossip lab (2)'])
-    expect(columnsFor(['Gossip lab I (1)', 'Gossip lab II (2)'], [gossip])).toEqual(['+Peerlab gossip'])
-  })
-
   it("creates a gradebook column only for labs that don't have a column yet", () => {
     expect(columnsFor(['Lab 3 (1)', 'Exam (2)'], [gossip, partitions])).toEqual(['Lab 3 (1)', '+Peerlab partitions'])
     expect(columnsFor(['Lab 3 (1)', 'Exam (2)'], [gossip, partitions], 'partitions=Exam (2)')).toEqual([
@@ -134,10 +130,11 @@ describe('choosing the gradebook column for a lab', () => {
 })
 
 it('an existing gradebook cell is unchanged while its grade is pending, and brackets and HTML in remarks are escaped', () => {
-  expect(fillSheet(sheetWith(['Lab 3 (1)'], ['7']), [gradeOf('ann', { [gossip]: null })])).toContain('Ann,ann,1,7\r\n')
+  const pending = withTargets(sheetWith(['Lab 3 (1)'], ['7']), gossip)
+  expect(fillSheet(pending, [gradeOf('ann', { [gossip]: null })])).toContain('Ann,ann,1,7\r\n')
   const worksheet =
     'Identifier,Full name,Grade,Last modified (grade),Feedback comments\nParticipant 51,Ann,,-,[Peerlab: old] kept\n'
   const { sheet, students } = parseRoster(worksheet, 'r.csv')
   const grade = gradeOf(students[0]!.id, { [gossip]: 5 }, ['a [b]', '<c>'])
-  expect(fillSheet(sheet!, [grade])).toContain('kept [Peerlab: a (b); &#60;c&#62;]')
+  expect(fillSheet(withTargets(sheet!, gossip), [grade])).toContain('kept [Peerlab: a (b); &#60;c&#62;]')
 })

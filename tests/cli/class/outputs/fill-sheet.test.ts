@@ -6,6 +6,7 @@ import { describeGradeColumns, fillSheet } from '../../../../cli/class/outputs/f
 import type { ImportSheet } from '../../../../cli/class/roster/import-sheet.ts'
 import { detectFormat } from '../../../../cli/class/roster/platform-sheets.ts'
 import { markOf } from '../../support/class-data.ts'
+import { withTargets } from '../../support/term-data.ts'
 
 const partOf = (lab: string, score: number | null, isGraded = true) => ({
   lab,
@@ -25,7 +26,7 @@ const sheetOf = (
   more: Partial<ImportSheet> = {},
 ): ImportSheet => ({
   ...{ platform, header: ['Id'], rows: [['ann', ['a"1']]], marks: [{ name: 'Gossip', max: 10 }] },
-  ...{ entries: [['ann', entries]], ...more },
+  ...{ entries: [['ann', entries]], targets: [['03-gossip', 'Gossip']], ...more },
 })
 const rowOf = (sheet: ImportSheet, grades: StudentGrade[]): string => fillSheet(sheet, grades).split('\r\n').at(-2)!
 
@@ -94,7 +95,8 @@ it.each([
 })
 
 it('a column shared by two labs is filled only if at least one lab has work and both labs have a grade', () => {
-  const sheet = sheetOf('canvas', [''], { marks: [{ name: 'Gossip and partitions', max: 0 }] })
+  const marks = [{ name: 'Gossip and partitions', max: 0 }]
+  const sheet = withTargets(sheetOf('canvas', [''], { marks }), '03-gossip', '04-partitions')
   const filled = (score: number | null) =>
     fillSheet(sheet, ann({ parts: [partOf('03-gossip', 50), partOf('04-partitions', score, false)] }))
   expect(filled(0)).toMatch(/Points Possible",200\r\n.*,50\r\n$/)
@@ -131,7 +133,7 @@ it("describeGradeColumns() names each lab's gradebook column, and suggests --col
 it("leaves out the students without work if an earlier release didn't store the platform's entries", () => {
   const { entries: _, ...sheet } = parseRoster('Student,ID,Section,Gossip (7)\nAsh,ann,1,\nElm,eve,1,5', 'r.csv').sheet!
   const grades = [...ann(), markOf('eve', { parts: [partOf('03-gossip', 0, false)] })]
-  expect(fillSheet(sheet, grades).split('\r\n').slice(2, -1)).toEqual(['Ash,ann,1,50'])
+  expect(fillSheet(withTargets(sheet, '03-gossip'), grades).split('\r\n').slice(2, -1)).toEqual(['Ash,ann,1,50'])
 })
 
 it("scales a lab's score by that lab's maximum alone", () => {

@@ -7,7 +7,7 @@ import type { ScoredAssignment } from '../../../../cli/class/term/scored-assignm
 import { gradeScored } from '../../../../cli/class/term/scored-grades.ts'
 import { noRules } from '../../../../cli/class/term/term-rules.ts'
 import { studentOf, settingsOf } from '../../support/class-data.ts'
-import { exam, manualGrade } from '../../support/term-data.ts'
+import { exam, manualGrade, withTargets } from '../../support/term-data.ts'
 
 const ann = studentOf('ann')
 const otherGrades = new Map(['midterm', termGradeName, letterGradeName].map((name) => [name, name]))
@@ -18,7 +18,7 @@ function sheetWith(cells: Record<string, string>, columns = '') {
   const row = Object.values(cells)
   const text = `Student,ID,Section,${header}\nPoints Possible,,,${row.map(() => 60).join()}\nAsh,ann,1,${row.join()}`
   const sheet = parseRoster(text, 'canvas.csv', { otherGrades, columns }).sheet!
-  return { ...sheet, marks: sheet.marks.map((column) => ({ ...column, isUsed: true })) }
+  return withTargets(sheet, ...otherGrades.values())
 }
 
 /** Returns a function that starts the next run, with what the previous one has recorded. */
@@ -38,7 +38,7 @@ describe("an exam's cell", () => {
     const assignment = exam('midterm', { ann: 5 }, fields)
     const grades = gradeScored(assignment, { settings: settingsOf({ roster: [ann] }), manualGrades })
     const edit = platform.addScores({ assignment, grades }).get('ann')
-    const uncounted = platform.uncounted.map(({ entry }) => entry)
+    const uncounted = platform.doubts.map(({ entry }) => entry)
     return { cell: lastCell(platform.files.get('midterm/gradebook-canvas.csv')), counted: edit?.score, uncounted }
   }
   const showing = (entry: string) => ({ sheet: sheetWith({ 'Midterm (1)': entry }) })
@@ -92,9 +92,9 @@ describe("an exam's cell", () => {
     expect(results[1]).toEqual({ cell: '57', uncounted: ['57'] })
   })
 
-  it("isn't reported if it equals our grade, or if we have none", () => {
+  it("isn't reported if it equals our grade, but is if we have none", () => {
     expect(upload(createRuns()(), showing('50.00')).uncounted).toEqual([])
-    expect(upload(createRuns()(), { ...showing('57'), scores: [] }).uncounted).toEqual([])
+    expect(upload(createRuns()(), { ...showing('57'), scores: [] }).uncounted).toEqual(['57'])
   })
 
   it.each([
@@ -146,8 +146,11 @@ describe("the term's files", () => {
 
 it("keeps Moodle's worksheets apart, although each calls its column Grade, and puts the letter in the comment", () => {
   const worksheet = (entry: string) =>
-    parseRoster(`ID,Grade,Maximum grade,Last modified (grade),Feedback comments\nann,${entry},60,-,`, 'moodle.csv')
-      .sheet!
+    withTargets(
+      parseRoster(`ID,Grade,Maximum grade,Last modified (grade),Feedback comments\nann,${entry},60,-,`, 'moodle.csv')
+        .sheet!,
+      ...otherGrades.values(),
+    )
   const term = { rules: { ...noRules, letters: [['A', 0]] }, students: [{ student: ann, grade: 90, letter: 'A' }] }
   const next = createRuns()
   const [, platform] = ['', '54'].map((entry) => {

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import type { ImportSheet, GradeColumn } from '../../../../cli/class/roster/import-sheet.ts'
 import { gradeTargets } from '../../../../cli/class/roster/lab-columns.ts'
+import { withTargets } from '../../support/term-data.ts'
 
 const gossip = '03-gossip'
 const swarm = '10-swarm'
@@ -25,7 +26,7 @@ it.each<[what: string, sheet: ImportSheet, targets: string[]]>([
   ],
   [
     'a new column if the only one belongs to another lab',
-    sheetOf('moodle', column('Lab 10')),
+    sheetOf('canvas', column('Lab 10')),
     ['Lab 10', 'new Peerlab gossip'],
   ],
   [
@@ -40,6 +41,8 @@ it.each<[what: string, sheet: ImportSheet, targets: string[]]>([
   ],
 ])('writes grades to %s', (_, sheet, targets) => {
   expect(
-    gradeTargets(sheet, [gossip, swarm]).map(({ column: { name }, isNew }) => (isNew ? `new ${name}` : name)),
+    gradeTargets(withTargets(sheet, gossip, swarm), [gossip, swarm]).map(({ column: { name }, isNew }) =>
+      isNew ? `new ${name}` : name,
+    ),
   ).toEqual(targets)
 })

@@ -41,10 +41,10 @@ describe('a grade on the platform', () => {
     expect(listReviews(final)).toEqual(['bob 03-gossip'])
   })
 
-  it('is kept instead of a zero for a student without work', () => {
+  it('counts instead of a zero for a student without work', () => {
     const { sheet } = parseRoster(canvas, 'canvas.csv')
     const { grades } = gradeTerm([labAssignment('week', [gossip], { settings: { sheet } })], [])
-    expect(grades.all.map(({ parts }) => parts[0])).toMatchObject([{ score: 0 }, { score: null, entered: '64.07' }])
+    expect(grades.all.map(({ parts }) => parts[0])).toMatchObject([{ score: 0 }, { score: 32.04, entered: '64.07' }])
   })
 })
 

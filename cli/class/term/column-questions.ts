@@ -1,0 +1,49 @@
+import { isDeepStrictEqual } from 'node:util'
+import { safeLine } from '../../../shared/safe-text.ts'
+import { inputRequiredError, type CliError } from '../../shared/failure.ts'
+import type { ImportSheet } from '../roster/import-sheet.ts'
+import { columnKey } from '../roster/named-columns.ts'
+import { wordingFor } from '../spell-option.ts'
+import { labAssignments, type StoredTerm } from './assignment.ts'
+
+/** Why a grade has no column on the platform. */
+export type ColumnQuestion = {
+  readonly grade: string
+  readonly sheet: ImportSheet
+  /** The headers that could answer it, likeliest first. */
+  readonly candidates: readonly string[]
+} & (
+  | { readonly kind: 'unclear' }
+  | { readonly kind: 'gone'; readonly header: string }
+  | { readonly kind: 'shared'; readonly header: string; readonly grades: readonly string[] }
+)
+
+/** Asks about one roster at a time, because each has its own `columns`. */
+export function askAboutColumns(all: readonly ColumnQuestion[], term: StoredTerm): CliError | undefined {
+  if (all.length === 0) return undefined
+  const questions = all.filter(({ sheet }) => isDeepStrictEqual(sheet.marks, all[0]!.sheet.marks))
+  const labs = labAssignments(term).flatMap((each) => each.labs)
+  const answers = questions
+    .filter(({ kind, candidates }) => kind !== 'shared' || candidates.length > 0)
+    .map(({ grade, candidates: [header = '<its header>'] }) => [columnKey(grade, labs), header] as const)
+  const has = (kind: ColumnQuestion['kind']): boolean => questions.some((each) => each.kind === kind)
+  const fixes = [
+    has('gone') && 'If the export was filtered, export the whole gradebook again.',
+    `To choose, add ${wordingFor(term.settings).spell('columns', Object.fromEntries(answers))}.`,
+    'Check each header first, and keep any columns that you have already chosen.',
+    has('shared') && 'Each assignment needs its own column, and the import creates one if you choose none.',
+    has('unclear') && "If the right column doesn't exist yet, create it on the platform, and export again.",
+  ]
+  return inputRequiredError([...new Set(questions.map(describe))].join('\n'), fixes.filter(Boolean).join('\n'))
+}
+
+function describe(question: ColumnQuestion): string {
+  const { grade, candidates } = question
+  const quote = (header: string): string => `"${safeLine(header, 200)}"`
+  const options = candidates.map(quote).join(' or ')
+  if (question.kind === 'unclear') return `Peerlab can't tell if the column for ${grade} is ${options}.`
+  if (question.kind === 'shared')
+    return `${question.grades.join(' and ')} would overwrite each other in the column ${quote(question.header)}.`
+  const guess = options === '' ? '' : ` Is it now ${options}?`
+  return `The roster no longer has ${quote(question.header)}, which was the column for ${grade}.${guess}`
+}
