@@ -86,4 +86,9 @@ describe('a later run', () => {
     const earlier = termWith(headers, { written: ['Peerlab gossip'] })
     expect(choose(termWith([...headers, ...added]), earlier)).toEqual(expected)
   })
+
+  it('keeps the choice of a run that was interrupted before it wrote anything', () => {
+    const { term: earlier } = chooseColumns(termWith(['Homework: Gossip (1)']))
+    expect(choose(termWith(['Homework: Gossip (1)*', 'Lab 3 (2)']), earlier)).toEqual(['Homework: Gossip (1)'])
+  })
 })
