@@ -156,7 +156,7 @@ function createGrader(inputs: GradeInputs): Grader {
  */
 function reviewZeros({ student, parts }: StudentGrade, withoutEntries: StudentGrade): Review[] {
   const doubt = withoutEntries.question ?? "the student's deadline hasn't passed"
-  const reasons = ['the 0 is from the platform, which may have entered it automatically', doubt]
+  const reasons = ['the 0 is from the platform, so clear it there if it was entered automatically', doubt]
   return parts
     .filter(({ entered, score }, i) => entered !== undefined && score === 0 && withoutEntries.parts[i]!.score === null)
     .map((grade) => ({ student, lab: grade.lab, grade, reasons, isQuestion: false }))

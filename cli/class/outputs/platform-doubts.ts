@@ -21,7 +21,7 @@ const doubts = {
   unused: {
     problem: "These entries don't count",
     advice:
-      'Your files decide these grades, or give none yet. To count an entry, update your files, or use "class set". Otherwise, clear it on the platform.',
+      'Your files give another grade, give none yet, or excuse the student. To count an entry, update your files, or use "class set". Otherwise, clear it.',
   },
   rounded: {
     problem: 'These entries count as your edits, but may be earlier grades that the platform rounded',
@@ -45,6 +45,8 @@ export interface PlatformDoubt {
   readonly column: string
   readonly student: Student
   readonly entry: string
+  /** Whether the student has a 0 for missing work. */
+  readonly isMissing: boolean
 }
 
 /** @param countsEdits false if the cell's entry stays on the platform, but doesn't replace our grade */
@@ -106,6 +108,10 @@ function describeDoubts(
     const entries = isWholeColumn
       ? `${group.length} of ${formatCount(classSize, 'students')} have one, such as ${quote(group[0]!)}`
       : formatNames(names, maxNames)
-    return { column: safeLine(column, 300), lines: [`${doubts[kind].problem}: ${entries}.`, doubts[kind].advice] }
+    const missing = group.flatMap(({ student, isMissing }) => (isMissing ? displayName(student) : []))
+    const zeros =
+      kind === 'unknown' && missing.length > 0 ? [`Missing work counts as 0 for ${formatNames(missing)}.`] : []
+    const { problem, advice } = doubts[kind]
+    return { column: safeLine(column, 300), lines: [`${problem}: ${entries}.`, ...zeros, advice] }
   })
 }

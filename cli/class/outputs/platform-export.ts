@@ -186,7 +186,8 @@ export class PlatformExport {
     for (const cell of gradeCells(sheet, grade, record)) {
       const kind = findDoubt(sheet, grade, cell, !needsRecord || record.exported.length > 0)
       const column = `${title ?? cell.target.labs.join(', ')}, in "${cell.target.column.name}"`
-      if (kind !== undefined) this.doubts.push({ kind, column, student: grade.student, entry: cell.entry })
+      const isMissing = cell.grade === undefined && grade.parts.every(({ score }) => score !== null)
+      if (kind !== undefined) this.doubts.push({ kind, column, isMissing, student: grade.student, entry: cell.entry })
     }
   }
 

@@ -23,16 +23,22 @@ export function askAboutColumns(all: readonly ColumnQuestion[], term: StoredTerm
   if (all.length === 0) return undefined
   const questions = all.filter(({ sheet }) => isDeepStrictEqual(sheet.marks, all[0]!.sheet.marks))
   const labs = labAssignments(term).flatMap((each) => each.labs)
-  const answers = questions
-    .filter(({ kind, candidates }) => kind !== 'shared' || candidates.length > 0)
-    .map(({ grade, candidates: [header = '<its header>'] }) => [columnKey(grade, labs), header] as const)
+  const open = questions.filter(({ kind, candidates }) => kind !== 'shared' || candidates.length > 0)
+  // Offering a single line would invite pasting it unread.
+  const lines = Array.from({ length: Math.max(1, ...open.map(({ candidates }) => candidates.length)) }, (_, i) => {
+    const answers = open.map(
+      ({ grade, candidates }) => [columnKey(grade, labs), candidates[i] ?? candidates[0] ?? '<its header>'] as const,
+    )
+    return `  ${wordingFor(term.settings).spell('columns', Object.fromEntries(answers))}`
+  })
   const has = (kind: ColumnQuestion['kind']): boolean => questions.some((each) => each.kind === kind)
   const fixes = [
     has('gone') && 'If the export was filtered, export the whole gradebook again.',
-    `To choose, add ${wordingFor(term.settings).spell('columns', Object.fromEntries(answers))}.`,
-    'Check each header first, and keep any columns that you have already chosen.',
+    `To choose, check the headers and add ${lines.length > 1 ? 'one of these' : 'this'}, merged with any columns that you have already chosen:`,
+    ...lines,
     has('shared') && 'Each assignment needs its own column, and the import creates one if you choose none.',
-    has('unclear') && "If the right column doesn't exist yet, create it on the platform, and export again.",
+    has('unclear') &&
+      "You can also name any other header. If there's no column yet, create it on the platform, and export again.",
   ]
   return inputRequiredError([...new Set(questions.map(describe))].join('\n'), fixes.filter(Boolean).join('\n'))
 }
@@ -41,7 +47,10 @@ function describe(question: ColumnQuestion): string {
   const { grade, candidates } = question
   const quote = (header: string): string => `"${safeLine(header, 200)}"`
   const options = candidates.map(quote).join(' or ')
-  if (question.kind === 'unclear') return `Peerlab can't tell if the column for ${grade} is ${options}.`
+  if (question.kind === 'unclear') {
+    const doubt = candidates.length === 1 ? ", or if that's another assignment's" : ''
+    return `Peerlab can't tell if the column for ${grade} is ${options}${doubt}.`
+  }
   if (question.kind === 'shared')
     return `${question.grades.join(' and ')} would overwrite each other in the column ${quote(question.header)}.`
   const guess = options === '' ? '' : ` Is it now ${options}?`

@@ -158,7 +158,7 @@ export class ClassDirectory {
       const plan = await planGrading(request, now, { createGrader: () => keywordGrader() })
       const isContradiction = /participant numbers|Canvas marks/.test(plan.warning?.message)
       assert(!isContradiction || this.#model.listed.some(({ work }) => work?.mayAsk([0, 1, 2])), plan.warning?.message)
-      assert(plan.earlier === undefined || !plan.warning?.fix.includes('add columns'), plan.warning?.message)
+      assert(plan.earlier === undefined || !plan.warning?.fix.includes('  columns: '), plan.warning?.message)
       // Going on stores every slip. Also, among three students, two trigger the warnings about most of the class.
       await gradeClass(context, { ...plan, warning: undefined }, () => keywordGrader())
       return { exitCode: Number(process.exitCode ?? 0), output: said() }

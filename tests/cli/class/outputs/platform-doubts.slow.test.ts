@@ -48,9 +48,10 @@ it.each([
 it('lists an unknown entry, leaves it alone, and still recognizes our grade afterward', async () => {
   const runs = createClass()
   await grade(runs)
-  expect((await grade(runs, 'F', '', 'missing')).review.slice(0, 2)).toEqual([
+  expect((await grade(runs, 'F', '', 'missing')).review).toEqual([
     'week-3, in "Lab 3 (1)"',
     `These entries aren't points or an excusal: ann has "F", cem has "missing".`,
+    'Missing work counts as 0 for cem.',
   ])
   await runs.gradeFile(undefined, { replaceGrades: true })
   expect(runs.column('week-3/gradebook-canvas.csv', 'Lab 3 (1)').slice(1, 4)).toEqual(['F', '', 'missing'])
@@ -87,7 +88,7 @@ it('lists a 0 during an extension, because the platform may have entered it', as
   const { review } = await grade(createClass('extensions: { bob: 2027-06-01, cem: 2027-06-01 }'), '', '0', '85')
   expect(review).toEqual([
     'bob, 03-gossip: 0 of 100 points',
-    'the 0 is from the platform, which may have entered it automatically',
+    'the 0 is from the platform, so clear it there if it was entered automatically',
     "the student's deadline hasn't passed",
   ])
 })

@@ -39,9 +39,20 @@ describe('the first run', () => {
   it.each([
     [['Essay (1)*', 'Homework 4: Gossip (2)'], ['Homework 4: Gossip (2)']],
     [['Essay (1)', 'Week 6 quiz (2)'], []],
-    [['Essay (1)', 'Gossip quiz (2)*'], `Peerlab can't tell if the column for 03-gossip is "Gossip quiz (2)".`],
+    [
+      ['Essay (1)', 'Gossip quiz (2)*'],
+      `Peerlab can't tell if the column for 03-gossip is "Gossip quiz (2)", or if that's another assignment's.`,
+    ],
     [['Lab 3 (1)', 'Week 6 (2)'], `Peerlab can't tell if the column for 03-gossip is "Week 6 (2)" or "Lab 3 (1)".`],
   ])('with %j gives %j', (headers, expected) => expect(choose(termWith(headers))).toEqual(expected))
+
+  it('offers a line for each candidate', () => {
+    const { fix } = chooseColumns(termWith(['Gossip quiz (1)', 'Task: Gossip (2)'])).question
+    expect(fix.match(/columns: {.*}/g)).toEqual([
+      'columns: { 03-gossip: Gossip quiz (1) }',
+      'columns: { 03-gossip: "Task: Gossip (2)" }',
+    ])
+  })
 
   it('lets the labs of one assignment share a column, but asks if two assignments would', () => {
     const headers = ['Lab 6 (1)', 'Essay (2)']
@@ -49,9 +60,9 @@ describe('the first run', () => {
     const weeks = { first: ['06a-multiaddr'], second: ['06b-kademlia'] }
     expect(choose(termWith(headers, { weeks: together }))).toEqual(['Lab 6 (1)', 'Lab 6 (1)'])
     const { message, fix } = chooseColumns(termWith(headers, { weeks })).question
-    expect([message, fix.split('\n')[0]]).toEqual([
+    expect([message, fix.split('\n')[1]]).toEqual([
       '06a-multiaddr and 06b-kademlia would overwrite each other in the column "Lab 6 (1)".',
-      'To choose, add columns: { 06a-multiaddr: Lab 6 (1) } beside "roster".',
+      '  columns: { 06a-multiaddr: Lab 6 (1) } beside "roster"',
     ])
     const written = ['Lab 6 (1)', 'Lab 6 (1)']
     expect(choose(termWith(headers, { weeks, written, columns: '06a-multiaddr=Lab 6 (1)' }))).toEqual(['Lab 6 (1)'])
@@ -79,7 +90,7 @@ describe('a later run', () => {
     [
       'asks about a new mention',
       ['Lab 3 report (4)'],
-      `Peerlab can't tell if the column for 03-gossip is "Lab 3 report (4)".`,
+      `Peerlab can't tell if the column for 03-gossip is "Lab 3 report (4)", or if that's another assignment's.`,
     ],
   ])('%s', (_, added, expected) => {
     const headers = ['Gossip (1)', 'Week 6 (2)']
