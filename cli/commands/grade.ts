@@ -41,7 +41,7 @@ export function gradeCommand(context: Context): Command {
             for it. A failure in a hidden test has no seed or replay.`,
           unexpected: "Tasks that were checked but aren't in the lab's manifest, and so earn no points",
           measured: 'Efficiency metrics from the tasks that passed',
-          output: "The first lines that the student's code printed",
+          output: "The first lines that the student's code printed in the public tests",
           questions: 'The questions and their answers, present only with --questions',
           isolation: "Which sandbox protections separated the student's code from the grader",
           terms: 'The grader version and the tests that were used',

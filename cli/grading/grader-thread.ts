@@ -256,7 +256,9 @@ async function gradeTask(
       if (hasFailed) resetUsage()
       return subject(options)
     }
-    recorder = new TaskRecorder(Object.assign(startRun, { source: subject }), createOutputSender())
+    // Students read the console output, and code that logs its arguments would show them a hidden test's inputs.
+    const onOutput = draw.isHidden ? () => undefined : createOutputSender()
+    recorder = new TaskRecorder(Object.assign(startRun, { source: subject }), onOutput)
     if (!draw.isHidden) publicTest = { recorder }
     const result = await judgeTask(task, recorder.subject, undefined, resetUsage).catch((error: unknown) =>
       replay !== undefined && error instanceof RangeError

@@ -89,7 +89,7 @@ export interface LabReport {
   readonly unexpected: readonly string[]
   /** Efficiency metrics from the tasks that passed. */
   readonly measured: readonly Measurement[]
-  /** The start of the submission's console output. Never treat it as markup. */
+  /** The start of the submission's console output in the public tests. Never treat it as markup. */
   readonly output: string
   /** Questions about a run of the code, with answers. Present only if they were requested. */
   readonly questions?: readonly QuizQuestion[]

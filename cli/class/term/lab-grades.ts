@@ -1,5 +1,6 @@
 import { sum } from '@peerlab/engine/measures'
 import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
+import { withoutHiddenOutput } from '../../compat/hidden-output.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { computeGrades, type ClassGrades, type GradeInputs } from '../grades/compute-grades.ts'
 import { listUnidentified } from '../grades/pending-grades.ts'
@@ -32,12 +33,12 @@ interface ResultCache {
 }
 
 /** Returns a function that finds the report on a submission's work, and looks each one up only once. */
-export function reportFinder({ labSubmissions }: StoredTerm, cache: ResultCache): GradeInputs['report'] {
+export function reportFinder({ labSubmissions, settings }: StoredTerm, cache: ResultCache): GradeInputs['report'] {
   const digests = new Map(labSubmissions.map((work) => [workKey(work), work.digest]))
   const reports = new Map<string | undefined, LabReport | undefined>()
   return (submission, lab) => {
     const digest = digests.get(workKey({ submission, lab }))
-    if (!reports.has(digest)) reports.set(digest, cache.result(digest))
+    if (!reports.has(digest)) reports.set(digest, withoutHiddenOutput(cache.result(digest), settings))
     return reports.get(digest)
   }
 }

@@ -131,6 +131,19 @@ describe('with a key for hidden tests', () => {
     expect(await gradeTask('other')).toMatchObject({ verdict: { task: 'other', status: 'missing' } })
   })
 
+  test('forwards the console output of the public tests only', async () => {
+    const passesDraw: Check = async (subject, { isHidden }) => {
+      const code = await subject()
+      code.call('f', [isHidden ? 'secret' : 'known'])
+      return {}
+    }
+    const sandbox = (line: string): string => JSON.stringify({ ok: true, printed: /secret|known/.exec(line)?.[0] })
+    await load(contractOf({ logs: passesDraw }), { sandbox, key })
+    printed.length = 0
+    await gradeTask('logs')
+    expect(printed).toEqual(['known\n'])
+  })
+
   test('reveals the seed and replay link only for a public test failure', async () => {
     await load(contract, { key })
     const replay = expect.stringMatching(/^peerlab:gossip\?seed=11;lab=own/) as string

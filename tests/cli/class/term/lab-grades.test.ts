@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
-import { countedLabSubmissions } from '../../../../cli/class/term/lab-grades.ts'
+import { graderDigest } from '../../../../cli/class/submission-grader.ts'
+import { countedLabSubmissions, reportFinder } from '../../../../cli/class/term/lab-grades.ts'
 import { studentOf, settingsOf } from '../../support/class-data.ts'
 import { discovery, due, gossip, gradeTerm, labAssignment, partitions, work } from '../../support/term-data.ts'
 
@@ -84,4 +85,13 @@ it.each([
 it("lists each submitter, and excuses nobody, if there's no roster and no lab assignment counts", () => {
   const { grades } = gradeTerm([], [], { settings: { roster: null, submissions: ['ann', 'bob'] } })
   expect(grades.all).toMatchObject(['ann', 'bob'].map((id) => ({ student: { id }, isExcused: undefined })))
+})
+
+it.each([
+  ['an earlier grader with a key', { grader: 'earlier', key: '1234abcd' }, ''],
+  ['an earlier grader without a key', { grader: 'earlier', key: null }, 'logged'],
+  ['this grader with a key', { grader: graderDigest(), key: '1234abcd' }, 'logged'],
+])('shows console output only if it cannot be from a hidden test, for a result of %s', (_, gradedWith, output) => {
+  const term = { labSubmissions: [work('ann', gossip)], settings: settingsOf({ gradedWith }) }
+  expect(reportFinder(term, { result: () => ({ output: 'logged' }) })('ann', gossip)).toEqual({ output })
 })
