@@ -36,9 +36,9 @@ export interface GraderLab extends Manifest {
 }
 
 /**
- * Returns the files needed to grade one lab, under `folder`: the CLI, the engine, the lab's checks and manifest, and a
- * lock file for their dependencies. Slides, solutions, and other labs are excluded, and the platform supplies the
- * student's code.
+ * Returns the files needed to grade one lab, under `folder`: the CLI, the engine, the lab's checks, manifest, and
+ * starters, and a lock file for their dependencies. Slides, solutions, and other labs are excluded, and the platform
+ * supplies the student's code.
  */
 export function graderFiles(lab: GraderLab, folder: string): PackageFiles {
   const { id, bundledChecks, compilers } = lab
@@ -50,6 +50,9 @@ export function graderFiles(lab: GraderLab, folder: string): PackageFiles {
   else files.set(`${checksDir}/index.ts`, textFile(bundledChecks))
   for (const file of ['LICENSE', 'tsconfig.json']) files.set(`${folder}/${file}`, read(join(projectRoot, file)))
   files.set(`${folder}/labs/${id}/manifest.json`, manifestFile(lab))
+  // The grader recognizes unedited files by their starters, and uses them for the files that a student leaves out.
+  for (const file of Object.keys({ ...lab.starter }))
+    files.set(`${folder}/labs/${id}/${file}`, textFile(starterText(lab, file)))
   for (const [file, content] of Object.entries(graderPackage())) {
     files.set(`${folder}/${file}`, textFile(`${JSON.stringify(content, null, 2)}\n`))
   }
