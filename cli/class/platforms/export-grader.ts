@@ -3,7 +3,7 @@ import { UsageError } from '../../shared/failure.ts'
 import { formatCount, quoteArgument } from '../../shared/format.ts'
 import { readKey } from '../../grading/key.ts'
 import { requireLab } from '../../labs/resolve-lab.ts'
-import type { Manifest } from '../../grading/lab/manifest.ts'
+import { maxPoints, type Manifest } from '../../grading/lab/manifest.ts'
 import { atRevision, parseRevision } from '../../grading/lab/revisions.ts'
 import { languageNames, languagesOf, type CompiledLanguage } from '../../grading/languages/index.ts'
 import { parseLanguage } from '../../labs/languages/lab-language.ts'
@@ -45,6 +45,7 @@ export function exportGradescope(context: Context, request: ExportGraderRequest)
   file.write(createZip(files))
   printSummary(context, manifest, file.path, files, [
     'In Gradescope, upload it under Configure Autograder > Zip file upload.',
+    `Give the assignment's autograder ${formatCount(maxPoints(manifest), 'points')}, because it reports each score out of that many.`,
     ...missingKeyLines(key),
   ])
 }

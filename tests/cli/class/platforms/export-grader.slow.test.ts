@@ -14,6 +14,8 @@ import { gradescopeFiles } from '../../../../cli/class/platforms/gradescope.ts'
 import { graderFiles, textFile, type PackageFiles } from '../../../../cli/class/platforms/package-files.ts'
 import { prairielearnFiles } from '../../../../cli/class/platforms/prairielearn.ts'
 import { OutputFolder } from '../../../../cli/class/platforms/write-package.ts'
+import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
+import { blobId } from '../../../../cli/grading/lab/starter.ts'
 import { runCommandLine } from '../../../../cli/main.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { filesOf, gossip } from '../../support/class.ts'
@@ -60,6 +62,14 @@ test('excludes dotfiles, tests, logs, and build output from a grader, and sorts 
   expect([...graderFiles(gossip, 'x').keys()].filter((path) => path.startsWith('x/cli/'))).toEqual(
     ['a.log.ts', 'distance.ts', 'my-dist', 'z.ts'].map((name) => `x/cli/${name}`),
   )
+})
+
+test('an exported grader has the starter of each file, including one that students need not submit', () => {
+  smallProject()
+  const lab = findManifest('16g-on-call')
+  const files = graderFiles(lab, 'x')
+  const exported = lab.files.map((file) => [file, blobId(textOf(files, `x/labs/16g-on-call/${file}`))])
+  expect(Object.fromEntries(exported)).toEqual(lab.starter)
 })
 
 test('in an exported grader, only the scripts are marked as executable', () => {
@@ -120,7 +130,12 @@ describe('peerlab export', () => {
   })
 
   test.each([
-    ['gradescope gossip --key key', 'gradescope-03-gossip.zip', 'key', /\nIn Gradescope, upload it/],
+    [
+      'gradescope gossip --key key',
+      'gradescope-03-gossip.zip',
+      'key',
+      /\nIn Gradescope, upload it.*\nGive .* 100 points,/,
+    ],
     ['classroom50 gossip', 'classroom50-03-gossip', 'runtime.json', /\nCopy autograders\/03-gossip to.*\nUse template/],
     [
       'prairielearn gossip --key key',
