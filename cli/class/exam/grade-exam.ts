@@ -3,7 +3,7 @@ import { formatNames } from '../../shared/format-names.ts'
 import { formerlyKnownAs } from '../roster/identity.ts'
 import { foldCase, nameKey, nameRotations } from '../roster/name-keys.ts'
 import type { Student } from '../roster/student.ts'
-import type { ExamScore, Score } from '../term/scored-assignment.ts'
+import type { ExamScore, GradedAnswer, Score } from '../term/scored-assignment.ts'
 import { printableSheets } from './exam-files.ts'
 import { normalizeAnswer, readAnswers, type AnswerRow, type AnswersSource } from './read-answers.ts'
 import { maxWhyPoints, type ExamLocation, type Sheet } from './sheet.ts'
@@ -11,7 +11,7 @@ import { maxWhyPoints, type ExamLocation, type Sheet } from './sheet.ts'
 export interface ExamResults {
   /** Keyed by student ID. */
   readonly scores: Map<string, ExamScore>
-  /** The IDs of the students who have a sheet but no row, or only an empty one. None while a file is awaited. */
+  /** The IDs of the students who have a sheet but no row, or one without a valid answer. None while a file is awaited. */
   readonly absent: string[]
   /** Rows that the instructor has to correct. A student who has a problem has no score. */
   readonly problems: { readonly student?: string; readonly message: string }[]
@@ -55,7 +55,8 @@ export function gradeExam(
     const problem = findProblem(own, sheets.get(id))
     if (problem === undefined) {
       const score = scoreRow(row, sheets.get(id)!)
-      results.scores.set(id, score)
+      if (score.answers.some(isValidAnswer) || score.why !== undefined) results.scores.set(id, score)
+      else if (awaited.length === 0) results.absent.push(id)
       results.notes.push(...invalidAnswers(score).map((note) => `${row.place}: ${note}`))
     } else {
       results.problems.push({ student: id, message: problem })
@@ -169,9 +170,17 @@ function scoreRow(row: AnswerRow, { code, parts }: Sheet): ExamScore {
 
 /** An answer of the wrong kind may be what the student wrote, but it may also have been typed in the wrong column. */
 function invalidAnswers({ answers }: ExamScore): string[] {
-  return answers.flatMap(({ given, expected }, i) => {
-    const isNumeric = /^\d+$/.test(expected)
-    if (given === '' || (isNumeric ? /^\d+$/ : /^[A-E]$/).test(given)) return []
-    return `Question ${i + 1} needs ${isNumeric ? 'a whole number' : 'a letter from A to E'}, so "${safeLine(given, 40)}" counts as wrong.`
+  return answers.flatMap((answer, i) => {
+    const { given, expected } = answer
+    if (given === '' || isValidAnswer(answer)) return []
+    const kind = wholeNumber.test(expected) ? 'a whole number' : 'a letter from A to E'
+    return `Question ${i + 1} needs ${kind}, so "${safeLine(given, 40)}" counts as wrong.`
   })
+}
+
+const wholeNumber = /^\d+$/
+
+/** Whether an answer is of the kind that its question asks for. A blank one isn't. */
+export function isValidAnswer({ given, expected }: GradedAnswer): boolean {
+  return (wholeNumber.test(expected) ? wholeNumber : /^[A-E]$/).test(given)
 }

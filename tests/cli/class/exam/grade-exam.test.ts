@@ -186,6 +186,10 @@ test('scales the scores, and gives an absent student 0 unless an unknown row may
   expect(scores('002,B')).toMatchObject([{ student: '001', isAbsent: true }])
 })
 
+test.each(['-,-,-,-,-,-', 'excused', '3,A'])('the row %s has no valid answer, so it counts as absent', (row) => {
+  expect(grade(`id,${columns}\n002,${row}\n001,E`).absent).toEqual(['002'])
+})
+
 test('finds who has answers, and their codes, before there are any sheets', () => {
   writeFileSync(file, `id,sheet,${columns}\n002,xabc,A\n002,,A\n001,X001\neve,,A`)
   expect([...findAnswered([ann, bob, studentWithId('eve')], [{ file }])]).toEqual([
