@@ -15,6 +15,7 @@ import {
   isResubmission,
   mayBeWrongEitherWay,
   needsResubmissionAdvice,
+  needsTimeAdvice,
   offersSetCommand,
   resubmissionAdvice,
   reviewAdvice,
@@ -53,7 +54,12 @@ export function printOpenQuestions(output: Output, grades: ClassGrades, term: Qu
   const conflicts = scoredAssignments(term)
     .filter(({ kind }) => kind === 'imported')
     .flatMap(({ name, conflicts: own = [] }) => own.map(({ message }) => `${name}: ${message}`))
-  const questions = [...skippable, ...renameQuestions(term, folder), ...scaleQuestions(term, folder), ...conflicts]
+  const questions = [
+    ...skippable,
+    ...renameQuestions(term, folder),
+    ...scaleQuestions(term, folder),
+    ...new Set(conflicts),
+  ]
   for (const line of questions) output.line(line)
   if (questions.length > 0) process.exitCode ??= exitCodes.checksFailed
 }
@@ -98,7 +104,7 @@ function timeLines({ reviews, earlierReviews = [] }: ClassGrades, folder: string
   return [
     `Peerlab needs you to review ${formatCount(times.length, 'grades')} that may be wrong:`,
     ...listLines(times.map((review) => itemLines(describeReview(review, folder)))),
-    `${advice} "Stored uploads" in index.html lists every upload. ${timeAdvice}`,
+    times.some(needsTimeAdvice) ? `${advice} "Stored uploads" in index.html lists every upload. ${timeAdvice}` : advice,
     ...earlier,
   ]
 }

@@ -33,6 +33,8 @@ export interface Review {
   readonly mayBeTooLow?: boolean
   /** Set if it has no `timeKey`, but today's files would lower it, or move its late days. */
   readonly mayBeTooHigh?: true
+  /** Set if it's about answers that an excusal ignores. A manual grade wouldn't count either. */
+  readonly isExcused?: true
   /** Set if it asks for an untimed upload's time. */
   readonly needsTime?: true
   /** The ID of the upload to withdraw if it isn't the student's work. */

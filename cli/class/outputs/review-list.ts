@@ -43,12 +43,16 @@ export function needsResubmissionAdvice(reviews: readonly Review[]): boolean {
   return reviews.some(({ resubmissionExplains }) => resubmissionExplains !== undefined)
 }
 
-export function mayBeWrongEitherWay({ timeKey, mayBeTooHigh }: Review): boolean {
+export function needsTimeAdvice({ timeKey, mayBeTooHigh }: Review): boolean {
   return timeKey !== undefined || mayBeTooHigh === true
 }
 
-export function offersSetCommand({ timeKey, mayBeTooLow = false }: Review): boolean {
-  return timeKey === undefined || mayBeTooLow
+export function mayBeWrongEitherWay(review: Review): boolean {
+  return needsTimeAdvice(review) || review.isExcused === true
+}
+
+export function offersSetCommand({ timeKey, mayBeTooLow = false, isExcused }: Review): boolean {
+  return isExcused !== true && (timeKey === undefined || mayBeTooLow)
 }
 
 /** @param isAboutFiles whether a change to the download could raise one of the grades */
@@ -75,7 +79,7 @@ export function describeReview(review: Review, folder: string): ReviewItem {
   }
   if (offersSetCommand(review)) commands.push(setCommand(student, lab, folder))
   const score = grade.score === null ? 'no grade yet' : `${formatNumber(grade.score)} of ${grade.max} points`
-  return { student, reasons, status: `${lab}: ${score}`, commands, isRoutine }
+  return { student, reasons, status: `${lab}: ${review.isExcused ? 'excused' : score}`, commands, isRoutine }
 }
 
 /** Describes a student who has no grade, because of a question or because this machine couldn't grade their work. */
@@ -128,10 +132,12 @@ function renderGradesToReview(all: ClassGrades['all'], reviews: readonly Review[
   const isAboutFiles = ungraded.length > 0 || reviews.some((each) => each.isAboutFiles)
   const hasSetCommand = ungraded.length > 0 || reviews.some(offersSetCommand)
   const advice = hasSetCommand ? reviewAdvice(isAboutFiles) : 'A grade stands unless you change it.'
-  const hasTimes = reviews.some(mayBeWrongEitherWay)
-  const finding = hasTimes
-    ? html`These grades may be wrong, so check the <a href="#history">stored uploads</a>. ${timeAdvice}`
+  const doubt = reviews.some(mayBeWrongEitherWay)
+    ? 'These grades may be wrong.'
     : 'These students may have done better than their grades show.'
+  const finding = reviews.some(needsTimeAdvice)
+    ? html`These grades may be wrong, so check the <a href="#history">stored uploads</a>. ${timeAdvice}`
+    : doubt
   return html`<h2 id="review">Grades to review (${items.length})</h2>
     <p class="soft">${finding} ${advice} Run the commands in Peerlab’s directory.</p>
     <div class="panel">${items.map(renderItem)}</div>`

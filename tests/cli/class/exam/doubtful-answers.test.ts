@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import { reviewAnswers } from '../../../../cli/class/exam/doubtful-answers.ts'
+import type { ScoredAssignment } from '../../../../cli/class/term/scored-assignment.ts'
+import { studentOf } from '../../support/class-data.ts'
+
+const ids = ['ann', 'bob', 'cem', 'dan', 'eve']
+
+/** Each character of a row is one answer, and the key is `A1B`. */
+function examOf(name: string, rows: Record<string, string>, excused: string[] = []): ScoredAssignment {
+  const scores = Object.entries(rows).map(([student, row]) => {
+    const answers = ['A', '1', 'B'].map((expected, i) => ({ given: row[i] ?? '', expected }))
+    return { student, points: 0, breakdown: { points: 0, max: 3, answers } }
+  })
+  return { name, kind: 'exam', labs: [], max: 100, scores, excused }
+}
+
+function listed(...exams: ScoredAssignment[]): string[] {
+  const rows = ids.map((id) => ({ student: studentOf(id), parts: exams.map(({ name }) => ({ lab: name })) }))
+  return reviewAnswers(rows, exams).map(({ student, lab }) => `${student.id}: ${lab}`)
+}
+
+test('lists a row with several answers of the wrong kind or no valid one, but not a single slip', () => {
+  expect(listed(examOf('midterm', { ann: '1B', bob: 'ABB', cem: '' }))).toEqual(['ann: midterm', 'cem: midterm'])
+})
+
+test('has one entry if most rows are shifted', () => {
+  expect(listed(examOf('midterm', { ann: '1B', bob: '1B', cem: '1B', dan: '1B' }))).toEqual(['ann: midterm'])
+})
+
+test.each([
+  ['midterm', ['ann'], ['bob'], []],
+  ['retake', [], ['ann', 'bob'], ['ann: retake']],
+  ['midterm and the retake', ['ann'], ['ann', 'bob'], ['ann: midterm', 'ann: retake']],
+])('lists ignored answers unless a retake replaces them, if Ann is excused from the %s', (_, first, second, names) => {
+  const midterm = examOf('midterm', { ann: 'A1B', bob: 'A1B' }, first)
+  const retake = examOf('retake', { ann: 'A1B' }, second)
+  expect(listed(midterm, retake, examOf('final', { ann: 'A1B', bob: 'A1B' }))).toEqual(names)
+})
