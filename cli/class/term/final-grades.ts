@@ -1,3 +1,4 @@
+import { reviewAnswers } from '../exam/doubtful-answers.ts'
 import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
 import type { Review } from '../grades/reviews.ts'
 import type { GradeRow, LabGrade, ManualGrade } from '../grades/student-grade.ts'
@@ -53,7 +54,10 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
     ]),
     ...final.assignments.flatMap(reviewGroups),
   ]
-  const relevant = reviews.filter((each) => !stored.assignments.some((assignment) => excuses(assignment, each)))
+  const relevant = [
+    ...reviews.filter((each) => !stored.assignments.some((assignment) => excuses(assignment, each))),
+    ...reviewAnswers(final.rows, scoredAssignments(stored)),
+  ]
   const timeReviews = new Map(
     final.grades.all.map((row) => [row.student.id, trackTimeReviews(row, relevant, previous.get(row.student.id))]),
   )
