@@ -8,7 +8,7 @@ import { parseShard } from '../../shared/batch/shard.ts'
 import { CliError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { gradeExam, toScores } from '../exam/grade-exam.ts'
-import type { AnswersSource } from '../exam/read-answers.ts'
+import { readAnswers, type AnswersSource } from '../exam/read-answers.ts'
 import { followAssignments, type FollowedAssignments } from '../history/follow-assignments.ts'
 import { keepHeldInputs, withHeldInputs } from '../history/stored-inputs.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
@@ -21,7 +21,7 @@ import { listSources, type AssignmentBase, type Score, type ScoredAssignment } f
 import type { DeclaredDownload, DeclaredLabs, GradingDeclaration, RunInputs } from '../term/declaration.ts'
 import { findChangedInputs, type Reading } from './changed-inputs.ts'
 import { requireStudents } from './find-students.ts'
-import { importGrades } from './import-grades.ts'
+import { hasGrades, importGrades } from './import-grades.ts'
 import type { ClassFile, Entry, ExamEntry, ImportedEntry, LabsEntry } from './read-class-file.ts'
 import { ClassRosters } from './read-rosters.ts'
 import { findUnlistedFiles } from './unlisted-files.ts'
@@ -225,11 +225,40 @@ class DeclarationReader {
       this.#noteMissing(entry, reference)
     }
     if (!hasFiles) return assignment
+    const read = { ...assignment, filledSources: this.#listFilledSources(entry, assignment, stored) }
     if (entry.kind === 'imported')
-      return { ...assignment, ...importGrades(entry, this.#rosters, this.#file.encoding, assignment.earlierNames) }
+      return { ...read, ...importGrades(entry, this.#rosters, this.#file.encoding, assignment.earlierNames) }
     // An exam is graded after the labs, because its sheets may not have been made yet.
     this.#answers.set(entry.name, this.#listAnswers(entry))
-    return assignment
+    return read
+  }
+
+  /** Throws if a file has lost all of its answers or grades, as when a blank template has overwritten it. */
+  #listFilledSources(
+    entry: ExamEntry | ImportedEntry,
+    { scores, earlierNames = [] }: ScoredAssignment,
+    stored: readonly ScoredAssignment[],
+  ): string[] {
+    const { encoding } = this.#file
+    const isFilled = (reference: FileReference): boolean =>
+      entry.kind === 'exam'
+        ? readAnswers({ file: reference.path, encoding }).rows.length > 0
+        : hasGrades(reference, { entry, rosters: this.#rosters, earlierNames }, encoding)
+    const existing = entry.files.filter(({ path }) => existsSync(path))
+    const filled = existing.filter(isFilled)
+    const wasFilled = (reference: FileReference): boolean =>
+      stored.some(({ filledSources }) => filledSources?.includes(toSource(reference, entry, this.#file)))
+    const emptied = existing.find((each) => !filled.includes(each) && (filled.length === 0 || wasFilled(each)))
+    // Clearing the only grade so far is an ordinary correction.
+    const minScores = entry.kind === 'exam' ? 1 : 2
+    if (emptied !== undefined && scores !== null && scores.length >= minScores) {
+      const contents = entry.kind === 'exam' ? 'answers' : 'grades'
+      throw emptied.source.error(
+        `${emptied.source.text()} has no ${contents}, but Peerlab has graded this assignment before.`,
+        `Restore the file. To discard its ${contents}, take it out of the class file.`,
+      )
+    }
+    return filled.map((reference) => toSource(reference, entry, this.#file))
   }
 
   #listAnswers({ files }: ExamEntry): AnswersSource[] {

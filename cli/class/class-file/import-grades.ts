@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs'
 import { UsageError } from '../../shared/failure.ts'
 import { formatNumber } from '../../shared/format.ts'
+import { formatNames } from '../../shared/format-names.ts'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
 import { cleanCell, isBlank } from '../roster/cells.ts'
 import { headersFor, normalizeHeader } from '../roster/column-names.ts'
+import { formerRows, isKnownAs } from '../roster/identity.ts'
 import { readCsvText } from '../roster/read-csv-text.ts'
 import { readTable, type Table } from '../roster/read-table.ts'
 import { identityFields, isKnownColumn } from '../roster/roster-columns.ts'
@@ -25,11 +27,13 @@ interface GradeCell {
   readonly points: number
   /** The file and the line. */
   readonly place: string
+  /** Set if the row's ID and name are different students'. */
+  readonly conflict?: string
 }
 
 /**
- * Reads an assignment's grades from those of its CSV files that exist. A student gets no score if they have no grade, or
- * grades that differ. Throws, with the line, for an unknown student or a grade outside 0 to `outOf`.
+ * Reads an assignment's grades from those of its CSV files that exist. A student gets no score if they have no grade,
+ * grades that differ, or a row that also names another student. Throws, with the line, for an unknown student or a grade outside 0 to `outOf`.
  *
  * @param earlierNames the assignment's previous names, one of which may be the header of its column
  */
@@ -42,9 +46,13 @@ export function importGrades(
   const cells = entry.files
     .filter(({ path }) => existsSync(path))
     .flatMap((file) => readCells(file, readGradeTable(file, entry, encoding), { entry, rosters, earlierNames }))
+    .filter(({ student }) => student.mightBe === undefined)
   const scores: Score[] = []
   const conflicts: RowConflict[] = []
   for (const [student, own] of Map.groupBy(cells, (cell) => cell.student)) {
+    const contradictions = own.flatMap(({ conflict }) => conflict ?? [])
+    conflicts.push(...contradictions.map((message) => ({ student: student.id, message })))
+    if (contradictions.length > 0) continue
     const { points } = own[0]!
     // A percentage can differ from the same grade in points by a rounding error.
     if (own.every((cell) => Math.abs(cell.points - points) < 1e-9)) {
@@ -56,6 +64,11 @@ export function importGrades(
     conflicts.push({ student: student.id, message })
   }
   return { scores, ...(conflicts.length > 0 && { conflicts }) }
+}
+
+/** Whether a file has a grade for anyone. Throws like {@link importGrades}. */
+export function hasGrades(reference: FileReference, options: ImportOptions, encoding: string | undefined): boolean {
+  return readCells(reference, readGradeTable(reference, options.entry, encoding), options).length > 0
 }
 
 interface ImportOptions {
@@ -76,13 +89,36 @@ function readCells(reference: FileReference, table: Table, options: ImportOption
     try {
       const points = parseGrade(cell, options.entry.outOf)
       const name = names.find((each) => lookUpStudents(each, students).length === 1) ?? names[0] ?? ''
-      return requireStudents(name, students, remembered)
-        .filter(({ mightBe }) => mightBe === undefined)
-        .map((student) => ({ student, points, place: `${file}, line ${line}` }))
+      const owners = requireStudents(name, students, remembered)
+      const place = `${file}, line ${line}`
+      const named = findOthersNamed(readNames(table, cells), owners, students)
+      if (named.length === 0) return owners.map((student) => ({ student, points, place }))
+      const all = [...owners, ...named]
+      const conflict = `${place}: This row matches several students: ${formatNames(all.map(displayName))}. Correct its ID or name.`
+      return all.map((student) => ({ student, points, place, conflict }))
     } catch (error) {
       throw error instanceof UsageError ? errorAt(file, line, error.message, error.fix ?? formatHint) : error
     }
   })
+}
+
+/** Returns the row's full names and email addresses. Its other IDs could equal another student's by chance. */
+function readNames({ header }: Table, cells: readonly string[]): string[] {
+  const read = (field: 'name' | 'email' | 'first' | 'last'): string[] =>
+    cells.filter((_, i) => headersFor(field).includes(normalizeHeader(header[i]!))).map(cleanCell)
+  const fullName = [...read('first'), ...read('last')].join(' ')
+  return [...read('name'), ...read('email'), fullName].filter((name) => name.trim() !== '')
+}
+
+/** A name that is nobody else's may be a nickname, so it doesn't contradict the row's ID. */
+function findOthersNamed(
+  names: readonly string[],
+  owners: readonly Student[],
+  students: readonly Student[],
+): Student[] {
+  const ownRows = owners.flatMap((owner) => [owner, ...formerRows(owner)])
+  const foreign = names.filter((name) => !ownRows.some((row) => isKnownAs(row, name)))
+  return students.filter((student) => foreign.some((name) => isKnownAs(student, name)))
 }
 
 function readGradeTable({ path, source }: FileReference, { column }: ImportedEntry, encoding?: string): Table {

@@ -34,6 +34,8 @@ export interface ScoredAssignment extends AssignmentBase {
   readonly scores: readonly Score[] | null
   /** The files that were read or, until one exists, all that the class file lists. Absent in earlier releases. */
   readonly source?: string | readonly string[]
+  /** Those of the files that had answers or grades. Absent in earlier releases. */
+  readonly filledSources?: readonly string[]
   /** Rows that disagree with each other or with a student's sheet. These students have no score. */
   readonly conflicts?: readonly RowConflict[]
   /** The class file's `formerly`: the assignment's previous name, or `none` if it's new. */

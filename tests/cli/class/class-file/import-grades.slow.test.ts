@@ -48,6 +48,23 @@ describe('a list of grades files', () => {
     await expect(runs.gradeFile()).rejects.toThrow("2.csv doesn't exist, but Peerlab has graded this assignment before")
   })
 
+  it('stops if a file that had grades is blank', async () => {
+    const runs = createClass({ '2.csv': 'id,grade\nbob,10' })
+    await runs.gradeFile(classFile())
+    writeFiles(runs.path(''), { '2.csv': 'id,grade\nbob,' })
+    await expect(runs.gradeFile()).rejects.toThrow('2.csv has no grades, but Peerlab has graded this assignment before')
+  })
+
+  it.each([
+    ['id,name,grade\nbob,Ann Ash,10', { ann: '', bob: '' }],
+    ['id,First name,Last name,grade\nbob,Ann,Ash,10', { ann: '', bob: '' }],
+    ['id,name,grade\nbob,Bobby,10', { ann: '29', bob: '50' }],
+  ])("withholds both grades only if the name is another student's, in %j", async (text, grades) => {
+    const runs = createClass({ '2.csv': text })
+    await runs.gradeFile(classFile())
+    expect(runs.byId('talk')).toEqual(grades)
+  })
+
   it('keeps the manual grades of an assignment that is renamed while its file becomes a list', async () => {
     const runs = createClass({})
     await runs.gradeFile(classFile('talk: { grades: 2.csv, outOf: 20 }'))
@@ -89,6 +106,18 @@ assignments:
       output: expect.stringContaining(`1.csv, line 2 and ${runs.path('2.csv')}, line 3 have different answers for ann`),
     })
     expect(runs.byId('exam')).toEqual({ ann: '', bob: '100', cem: '0' })
+  })
+
+  it.each([
+    ['its only answers', {}],
+    ['some of its answers', { '2.csv': `${header}\nbob,A,A,A,A,A,A` }],
+  ])('stops if the blank template overwrites %s', async (_, files) => {
+    const runs = createClass(files)
+    await runs.gradeFile(classFile)
+    writeFiles(runs.path(''), { '1.csv': runs.read('exams/exam/answers-template.csv') })
+    await expect(runs.gradeFile()).rejects.toThrow(
+      '1.csv has no answers, but Peerlab has graded this assignment before',
+    )
   })
 
   it("notices if only one of the files fits another exam's sheets", async () => {
