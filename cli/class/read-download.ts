@@ -10,6 +10,7 @@ import { withStoredOwners } from './history/stored-owners.ts'
 import { hasOffset, type DateOptions } from './roster/timestamps.ts'
 import type { Roster } from './roster/roster.ts'
 import type { TimeProblem } from './roster/roster-times.ts'
+import { doubtSimilarNames } from './submissions/contested-names.ts'
 import { findSubmissions, matchPeople, type Submission } from './submissions/find-submissions.ts'
 import { hashUpload, toOwner, uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { findOtherWork, type OtherWork } from './submissions/other-work.ts'
@@ -50,7 +51,7 @@ export async function readDownload(path: string, options: DownloadOptions): Prom
       "Use your platform's download. Each submission must be a directory, a ZIP archive, or a file named after the student, such as ada_gossip.ts.",
     )
   }
-  const byName = roster && matchPeople(found.submissions, roster)
+  const byName = roster && doubtSimilarNames(matchPeople(found.submissions, roster), found.submissions, roster.students)
   const staffIds = new Set(roster?.others.map(({ id }) => id))
   const isStaff = ({ name }: Submission): boolean => byName?.owners.get(name)?.every((id) => staffIds.has(id)) === true
   const fromStudents = found.submissions.filter((submission) => !isStaff(submission))

@@ -17,6 +17,9 @@ export function withStoredOwners(
   const findOwners = ownerFinder(roster)
   const unlisted = earlier?.uploads.filter(({ state }) => state === 'unlisted') ?? []
   const storedByName = Map.groupBy([...unlisted, ...(earlier?.labSubmissions ?? [])], uploadName)
+  // A similar name only matches a student until they have an upload under their own.
+  const isContested = ({ candidates = [] }: LabSubmission): boolean =>
+    candidates.length === 1 && work.some(({ owners }) => owners?.some(({ id }) => id === candidates[0]))
   const correct = (name: string, all: readonly LabSubmission[]): Partial<LabSubmission> => {
     const found = all.filter(({ missing }) => missing === undefined)
     const own = found.length > 0 ? found : all
@@ -27,7 +30,7 @@ export function withStoredOwners(
     if (matched.length + followed.length === 0) return { owners: before }
     // The roster's "submission" column takes precedence, even when the instructor clears or changes a cell.
     if ([...matched, ...before, ...followed].some(({ submission }) => submission !== '')) return {}
-    if (matched.length === 0) return { owners: before }
+    if (matched.length === 0) return isContested(all[0]!) ? {} : { owners: before }
     if (!hasChangedHands(before, followed, matched)) return {}
     const isStored = own.some((each) => copies.some((copy) => codeKey(copy) === codeKey(each)))
     return isStored ? { owners: before } : { submission: `${name} from ${displayName(matched[0]!)}` }

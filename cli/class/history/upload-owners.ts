@@ -26,7 +26,9 @@ export class UploadOwners {
   /** Gives an upload the owners of its submission's newest version. */
   update(work: LabSubmission): LabSubmission {
     const { submission: name, owners = [], candidates = [], returnTo } = this.#newest.get(work.submission) ?? work
-    const isOpen = owners.length === 0 || this.#byName.files.has(name)
+    // If we had to ask about an upload's only candidate, its name alone is no answer.
+    const isUnanswered = candidates.length === 1 && this.#byName.owners.get(name)?.includes(candidates[0]!) === true
+    const isOpen = (owners.length === 0 && !isUnanswered) || this.#byName.files.has(name)
     const named = isOpen ? this.#roster.filter(({ id }) => this.#byName.owners.get(name)?.includes(id)) : []
     const rows = named.length > 0 ? named : this.#findRows({ owners })
     const current = rows.length > 0 ? rows.map(toOwner) : owners

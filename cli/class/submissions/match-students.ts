@@ -306,7 +306,7 @@ function firstMatch(indexes: readonly Index[], variants: readonly string[]): rea
   return undefined
 }
 
-function hasName(student: Student, name: string): boolean {
+export function hasName(student: Student, name: string): boolean {
   return anyName.some(({ key, namesOf }) => namesOf(student).some((identifier) => key(identifier) === key(name)))
 }
 
