@@ -46,6 +46,11 @@ export function summarizeSubmissions(overview: ClassOverview): string[] {
           `Using file dates for ${formatCount(datedByFiles.length, 'submission times')} ` +
             `(${late.length === datedByFiles.length ? 'all' : formatNumber(late.length)} late).`,
         ]),
+    ...listLine(
+      'Late by a file date',
+      overview.late === null ? [] : late.map(({ student }) => displayName(student)),
+      30,
+    ),
     ...remarks,
     ...(withoutZone === 0 || due === null
       ? []

@@ -16,7 +16,7 @@ import { findOwnership, type UnmatchedSubmission } from './ownership.ts'
 import { applyPenalty } from './points.ts'
 import { findReviews, type Review } from './reviews.ts'
 import type { StudentGrade } from './student-grade.ts'
-import { findTimeNotes } from './time-notes.ts'
+import { findTimeNotes, reliesOnFileDates } from './time-notes.ts'
 import { labTimes, newestFirst, uploadOrder } from './upload-times.ts'
 
 export interface ClassGrades {
@@ -99,6 +99,7 @@ function createGrader(inputs: GradeInputs): Grader {
   const labTime = labTimes(timed, ownership)
   const order = uploadOrder(current, ownership)
   const byAge = newestFirst(current, ownership)
+  const usesFileDates = reliesOnFileDates(current.filter(isGradable).map(labTime), settings.due)
 
   const grade = (student: Student, lateDays: LateDayUse): StudentResult => {
     const owned = ownership.owned.get(student.id) ?? []
@@ -129,7 +130,7 @@ function createGrader(inputs: GradeInputs): Grader {
       if (newest.labSubmission === undefined || !isGradable(newest.labSubmission)) return newest
       const owners = ownership.owners.get(newest.labSubmission.submission) ?? []
       const versions = allowedVersions(newest.labSubmission, { candidates, owners }).map(firstCopyOf)
-      const timeNotes = findTimeNotes({ versions, labTime, scoreAt, settings })
+      const timeNotes = findTimeNotes({ versions, labTime, scoreAt, settings, usesFileDates })
       const best = bestWork(newest, { candidates, owners, assess })
       return { ...best, versions, upload: firstCopyOf(best.labSubmission!), timeNotes }
     })

@@ -13,10 +13,10 @@ export interface TimeNote {
   /**
    * The time that counts has replaced an earlier one (`changed`) or an earlier file date (`predated`), is after the run
    * that read the code (`future`), keeps a better version from counting (`overwritten`), can't be checked because the
-   * files have another upload's time (`stale`), first came with another upload (`inherited`), or is before the deadline
-   * although Canvas marks the upload as late (`flagged`).
+   * files have another upload's time (`stale`), first came with another upload (`inherited`), is before the deadline
+   * although Canvas marks the upload as late (`flagged`), or costs points although it's only a file date (`undated`).
    */
-  readonly kind: 'changed' | 'predated' | 'future' | 'overwritten' | 'stale' | 'inherited' | 'flagged'
+  readonly kind: 'changed' | 'predated' | 'future' | 'overwritten' | 'stale' | 'inherited' | 'flagged' | 'undated'
   readonly work: LabSubmission
   /** The time that counts, in ms since 1970. */
   readonly at: number
@@ -35,6 +35,14 @@ interface NoteInputs {
   readonly labTime: (work: LabSubmission) => SubmissionTime
   readonly scoreAt: (work: LabSubmission, time: SubmissionTime, lateDays: number) => number
   readonly settings: Pick<ClassSettings, 'due' | 'late' | 'rules' | 'asOf'>
+  /** Whether the whole assignment goes by file dates, which the run's summary says once. */
+  readonly usesFileDates: boolean
+}
+
+/** Whether file dates make more of an assignment's uploads late than have a time from a roster or a platform. */
+export function reliesOnFileDates(times: readonly SubmissionTime[], due: number | null): boolean {
+  const late = times.filter(({ at, from }) => from === 'files' && at! > (due ?? 0))
+  return late.length > times.filter(isGiven).length
 }
 
 /** Tries every number of late days, because a time that saves one can raise another assignment's grade. */
@@ -103,6 +111,12 @@ export function describeTimeNote(
       `if the first time was right for this code, ${restoreStep}`,
     ]
   }
+  if (kind === 'undated') {
+    return [
+      `"${uploadName(work)}" counts as submitted at ${time}, which is only a file date, and a download can change that`,
+      `to correct or confirm that time, grade again with ${setTimeOption(work)}`,
+    ]
+  }
   if (kind === 'stale') {
     return [
       `"${uploadName(work)}" counts as submitted at ${time}, as recorded earlier, but the files say ${describeTime(otherAt, timeZone)}`,
@@ -119,10 +133,12 @@ export function describeTimeNote(
 function isUndisputed(work: LabSubmission, time: SubmissionTime): boolean {
   const hasHistory = time.former !== undefined || time.inheritedAt !== undefined
   const isFuture = (time.at ?? 0) > (work.receipt?.readAt ?? Infinity)
-  return !work.isOverwritten && !work.hasStaleFiles && !hasHistory && !isFuture && !isFlaggedLate(uploadName(work))
+  const isDoubtful = hasHistory || isFuture || time.from === 'files'
+  return !work.isOverwritten && !work.hasStaleFiles && !isDoubtful && !isFlaggedLate(uploadName(work))
 }
 
-function findNotesWith(lateDays: number, { versions, labTime, scoreAt, settings }: NoteInputs): TimeNote[] {
+function findNotesWith(lateDays: number, inputs: NoteInputs): TimeNote[] {
+  const { versions, labTime, scoreAt, settings, usesFileDates } = inputs
   const scores = versions.map((work) => scoreAt(work, labTime(work), lateDays))
   const best = Math.max(...scores)
   const winner = versions[scores.indexOf(best)]
@@ -152,6 +168,9 @@ function findNotesWith(lateDays: number, { versions, labTime, scoreAt, settings 
     const mayBeEarlier = time.from === 'files' || (shownTime.at ?? at) < at
     if (work.isOverwritten && couldWin && mayBeEarlier && notes.length === 0)
       notes.push({ kind: 'overwritten', work, at, otherAt: shownTime.at ?? at })
+
+    if (time.from === 'files' && !usesFileDates && couldWin && notes.length === 0)
+      notes.push({ kind: 'undated', work, at, otherAt: at })
 
     if (work === winner && best > bestBacked) notes.push({ kind: 'stale', work, at, otherAt: shownTime.at ?? at })
 
