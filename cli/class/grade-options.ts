@@ -86,7 +86,7 @@ export const gradeOptions = {
   due: {
     heading: 'Deadline',
     flag: '--due <date>',
-    help: 'The deadline, such as 2026-11-30T18:00+01:00. A date with no time means the end of that day.',
+    help: 'The deadline, such as 2026-11-30T18:00+01:00. A date with no time, or with 23:59, means the end of that day.',
     inFile: 'due: 2027-02-08',
     saved: 'text',
   },

@@ -83,11 +83,13 @@ export async function planGrading(
 
   const { key, answers, dateOrder: order } = declaration
   const { spell } = wordingFor(declaration.settings)
+  // A deadline has passed as of its own date and time, so --as-of is read in the same way.
+  const dates = { zone: declaration.settings.timeZone, order, spell, isDeadline: true }
   const settings: DeclaredSettings = {
     ...declaration.settings,
     revisions,
     oralExams: options.oralExams,
-    asOf: parseDateOption('--as-of', request.asOf, { zone: declaration.settings.timeZone, order, spell }) ?? now,
+    asOf: parseDateOption('--as-of', request.asOf, dates) ?? now,
     gradedWith: { grader: graderDigest(), key: key?.id ?? null },
     shard: `${shard.number}/${shard.count}`,
     ...(run.anyway && { anyway: true }),

@@ -14,7 +14,7 @@ import { readRules } from './read-rules.ts'
 import {
   readChecked,
   readColumns,
-  readDate,
+  readDeadline,
   readEntries,
   readLabs,
   readLateRule,
@@ -190,7 +190,7 @@ function readLabsEntry(common: CommonEntry, value: YamlValue, defaults: Defaults
   const fields = value.fields([...labsKeys, ...commonKeys], entryFix)
   const readPaths = (paths: YamlValue | undefined): FileReference[] =>
     paths?.list().map((item) => readPath(item, defaults.path)) ?? []
-  const due = fields.due === undefined ? null : readDate(fields.due, defaults)
+  const due = fields.due === undefined ? null : readDeadline(fields.due, defaults)
   const late = fields.late === undefined ? defaults.late : readLateRule(fields.late, defaults.late)
   const extensions = readEntries(fields.extensions, 'extensions: { s1042: 2 days }')
   if (due === null && late !== null) {

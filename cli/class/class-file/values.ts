@@ -89,8 +89,8 @@ export function readLabs(value: YamlValue): string[] {
   return [...new Set(manifests.map(({ id }) => id))].sort()
 }
 
-export function readDate(value: YamlValue, options: DateOptions): number {
-  const timestamp = interpretDate(value.text(), options)
+export function readDeadline(value: YamlValue, options: DateOptions): number {
+  const timestamp = interpretDate(value.text(), { ...options, isDeadline: true })
   if (typeof timestamp === 'number') return timestamp
   throw value.error(
     `Invalid date: ${timestamp.message}.`,
@@ -108,7 +108,7 @@ export function readExtension(value: YamlValue, options: DateOptions): NonNullab
     const by = parseDecimal(count) * extensionUnitsMs[unit[0]!]!
     return unit.startsWith('h') ? { by, isExact: true } : { by }
   }
-  const until = interpretDate(text, options)
+  const until = interpretDate(text, { ...options, isDeadline: true })
   if (typeof until === 'number') return { until }
   throw value.error(
     `Invalid extension ${quote(text)}.`,

@@ -33,7 +33,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
   const manifests = parseLabList(request.labs).map((manifest) => atRevision(manifest, run.revisions))
   const late = parseLateRule(request.late, request.lateMax) ?? null
   const order = parseDateOrder(request.dateOrder)
-  const due = parseDateOption('--due', request.due, { zone, order })
+  const due = parseDateOption('--due', request.due, { zone, order, isDeadline: true })
   const rosterOptions = { columns, encoding, zone, order, due }
   const rows = request.roster === undefined ? undefined : readFlagsRoster(request.roster, rosterOptions, flags)
   if (rows !== undefined) checkRosterPath(resolve(request.roster!), rows, run)
@@ -68,6 +68,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
       late,
       timeZone: zone,
       inputs: [],
+      includesLastMinute: true,
       savedOptions: optionsToSave(request),
       ...(roster?.sheet && { sheet: roster.sheet }),
     },

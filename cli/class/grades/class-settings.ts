@@ -54,6 +54,8 @@ export interface ClassSettings {
   readonly returns?: readonly (readonly [submission: string, to: string])[]
   /** The command-line options, which we reuse if a later run omits them. */
   readonly savedOptions?: Partial<SavedOptions>
+  /** Set if flags gave the deadlines, and 23:59 was read as the end of that day. Absent in earlier releases. */
+  readonly includesLastMinute?: true
   /** A summary of the submissions that were found, as sentences. Absent in earlier releases. */
   readonly summary?: readonly string[]
   /** Whether the run was meant to prepare oral exams. Absent in earlier releases. */

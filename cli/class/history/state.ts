@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { upgradeVersion2, type OldClass } from '../../compat/upgrade-class.ts'
+import { withLastMinutes } from '../../compat/last-minute.ts'
 import { oldTables, readOldClass } from '../../compat/read-old-class.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { UsageError } from '../../shared/failure.ts'
@@ -148,10 +149,10 @@ export class ClassState {
 
   /** Returns undefined if the database is still empty. The work is sorted by submission and lab. */
   read(): StoredTerm | undefined {
-    if (this.#old !== undefined) return this.#old.term
+    if (this.#old !== undefined) return this.#old.term && withLastMinutes(this.#old.term)
     try {
       const term = this.#readTerm()
-      return term && { ...term, uploads: this.#readWork('SELECT json FROM uploads ORDER BY position') }
+      return term && withLastMinutes({ ...term, uploads: this.#readWork('SELECT json FROM uploads ORDER BY position') })
     } catch (error) {
       throw explainDatabaseError(error, 'read', this.#path)
     }

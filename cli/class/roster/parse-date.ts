@@ -9,6 +9,8 @@ export interface ParsedDate {
   readonly days: readonly number[]
   /** The time of day, in ms since midnight. Undefined if the text has only a date. */
   readonly timeOfDayMs: number | undefined
+  /** Set if the time is written with its seconds. */
+  readonly hasSeconds?: true
   /** The possible UTC offsets of the time zone in the text. Empty if the text has no time zone. */
   readonly offsetsMs: readonly number[]
 }
@@ -104,7 +106,7 @@ function parseTime(text: string): Omit<ParsedDate, 'days'> | undefined {
     before = '',
     hours,
     minutes = '0',
-    seconds = '0',
+    seconds,
     after = '',
   } = (timeFormat.exec(rest) ?? hourOnlyFormat.exec(rest))?.groups ?? {}
   if (hours === undefined || /[+-]$/.test(before)) return undefined
@@ -120,11 +122,12 @@ function parseTime(text: string): Omit<ParsedDate, 'days'> | undefined {
   if (!words.every((each) => fillers.test(each) || isWeekday(each) || dayPeriodNamed(each) !== undefined))
     return undefined
   const hour = period === undefined ? Number(hours) : (Number(hours) % 12) + period
-  const second = Number(seconds.replace(',', '.'))
+  const second = Number(seconds?.replace(',', '.') ?? 0)
   // Moodle's Ukrainian pack writes "17:58 PM", which is redundant but clear. "17:58 AM" contradicts itself.
   const isValid = Number(hours) < (period === 0 ? 13 : 24) && Number(minutes) < 60 && second < 60
   if (!isValid) return undefined
-  return { timeOfDayMs: (hour * 60 + Number(minutes)) * 60_000 + Math.round(second * 1000), offsetsMs }
+  const timeOfDayMs = (hour * 60 + Number(minutes)) * 60_000 + Math.round(second * 1000)
+  return { timeOfDayMs, offsetsMs, ...(seconds !== undefined && { hasSeconds: true }) }
 }
 
 function wordsIn(text: string): string[] {

@@ -208,7 +208,7 @@ export class RosterTimes {
     // The instructor can also override an unreadable date by filling in the `extension` cell.
     const until = isBlank(text)
       ? this.#timestamp(platformText, row, id, 'deadline')
-      : parseTimestamp(platformText, this.#options)
+      : parseTimestamp(platformText, { ...this.#options, isDeadline: true })
     const isPersonal = until !== undefined && (granted !== undefined || !isSameMinute(until, this.#due))
     const isEarly = isPersonal && granted === undefined && until < (this.#due ?? 0)
     if (isBlank(text)) return isPersonal ? { until, ...(isEarly && { isEarly }) } : undefined
@@ -233,7 +233,7 @@ export class RosterTimes {
   }
 
   #parseExtensionDate(text: string, row: TableRow): number {
-    const at = this.#interpret(text)
+    const at = this.#interpret(text, 'deadline')
     if (typeof at === 'number') return at
     throw new UsageError(
       `${this.#file}, line ${row.line}: the extension ${at.message}.`,
@@ -243,7 +243,7 @@ export class RosterTimes {
 
   #timestamp(text: string, row: TableRow, student: string, about: 'submission time' | 'deadline'): number | undefined {
     if (isBlank(text)) return undefined
-    const at = this.#interpret(text)
+    const at = this.#interpret(text, about)
     if (typeof at === 'number') return at
     const alternative =
       about === 'deadline'
@@ -257,8 +257,8 @@ export class RosterTimes {
     return at.candidates?.[0]
   }
 
-  #interpret(text: string): ReturnType<typeof interpretDate> {
-    const at = interpretDate(text, this.#options)
+  #interpret(text: string, about: 'submission time' | 'deadline'): ReturnType<typeof interpretDate> {
+    const at = interpretDate(text, { ...this.#options, isDeadline: about === 'deadline' })
     if (typeof at === 'number' && this.#options.zone === undefined && !hasOffset(text)) this.withoutZone++
     return at
   }

@@ -6,6 +6,7 @@ import { asFlag, type SpellOption } from '../spell-option.ts'
 export type { DayOrder }
 
 export const dayMs = 86_400_000
+export const minuteMs = 60_000
 
 export interface DateOptions {
   /**
@@ -17,6 +18,8 @@ export interface DateOptions {
   readonly zone?: string | undefined
   /** How messages write the options that they suggest. Default: as flags. */
   readonly spell?: SpellOption | undefined
+  /** Whether 23:59, written without seconds, means the end of that day, as it does on Canvas. */
+  readonly isDeadline?: boolean
 }
 
 /** Why a string doesn't identify a single point in time. */
@@ -33,7 +36,8 @@ export interface DateProblem {
  * platforms use, and spreadsheet serial numbers. A date with no time means the end of that day. The result never
  * depends on this machine's time zone.
  */
-export function interpretDate(text: string, { order, zone, spell = asFlag }: DateOptions = {}): number | DateProblem {
+export function interpretDate(text: string, options: DateOptions = {}): number | DateProblem {
+  const { order, zone, spell = asFlag, isDeadline = false } = options
   const date = serialDate(text) ?? parseDate(text, order)
   const shown = `"${safeLine(text, 120)}"`
   if (date === undefined) {
@@ -42,14 +46,15 @@ export function interpretDate(text: string, { order, zone, spell = asFlag }: Dat
       fix: 'Use a date and time, such as 2026-12-04T18:00+01:00, or just 2026-12-04 for the end of that day.',
     }
   }
-  const { days, timeOfDayMs = dayMs - 1, offsetsMs } = date
+  const { days, timeOfDayMs, hasSeconds, offsetsMs } = date
   if (days.length > 1) {
     return {
       message: `${shown} could be day/month or month/day`,
       fix: `Add ${spell('dateOrder', 'day-first')} or ${spell('dateOrder', 'month-first')}.`,
     }
   }
-  const wallClock = days[0]! + timeOfDayMs
+  const isEndOfDay = timeOfDayMs === undefined || (isDeadline && !hasSeconds && timeOfDayMs === dayMs - minuteMs)
+  const wallClock = days[0]! + (isEndOfDay ? dayMs - 1 : timeOfDayMs)
   if (offsetsMs.length === 1) return wallClock - offsetsMs[0]!
   const inZone = zone === undefined ? [wallClock] : timestampsIn(zone, wallClock)
   if (offsetsMs.length > 1) {
@@ -61,7 +66,7 @@ export function interpretDate(text: string, { order, zone, spell = asFlag }: Dat
     }
   }
   // Some time zones change their clocks at midnight, but the end of a day must still map to a single timestamp.
-  if (inZone.length === 1 || date.timeOfDayMs === undefined) return inZone.at(-1)!
+  if (inZone.length === 1 || isEndOfDay) return inZone.at(-1)!
   return {
     message: `${shown} falls in the hour that ${zone} skips or repeats when the clocks change`,
     fix: 'Add its UTC offset, as in 2026-10-25T02:30+01:00.',
@@ -104,5 +109,5 @@ function serialDate(text: string): ParsedDate | undefined {
 
 /** Platforms show times without seconds, so 23:59 and the end of that day are the same time. */
 export function isSameMinute(a: number, b: number | null): boolean {
-  return b !== null && Math.abs(a - b) < 60_000
+  return b !== null && Math.abs(a - b) < minuteMs
 }

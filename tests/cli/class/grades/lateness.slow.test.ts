@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
+import { writeFiles } from '../../support/class.ts'
 import { gossipWith, type OptionOverrides, type Files } from '../../support/graded-class.ts'
 
 const worth10 = gossipWith('deliver')
@@ -124,4 +125,22 @@ describe('a Microsoft Teams download', () => {
     })
     expect(output).toContain("Skipping Teams drafts, which weren't turned in: Working files/Bob Birch.")
   })
+})
+
+it.each([
+  ['due: 2026-12-10 23:59', '', '10'],
+  ['due: "December 10, 2026 11:59 PM"', '', '10'],
+  ['due: 2026-12-01, extensions: { ann: 2026-12-10T23:59Z }', '', '10'],
+  ['due: 2026-12-01', '2026-12-10 23:59', '10'],
+  ['due: 2026-12-10 23:59:00', '', '9'],
+  ['due: 2026-12-10 23:58', '', '9'],
+])('with %s and the extension cell %j, an upload at 23:59:30 earns %s points', async (rules, extension, score) => {
+  const runs = new ClassRuns('id\nann\n')
+  const times = `id,handed_in,extension\nann,2026-12-10T23:59:30Z,${extension}`
+  writeFiles(runs.path(''), { 'week/ann/gossip.ts': worth10, 'times.csv': times })
+  await runs.gradeFile(`roster: roster.csv
+timeZone: UTC
+assignments:
+  week: { labs: [03-gossip], submissions: week, roster: times.csv, late: 10%/day, ${rules} }`)
+  expect(runs.byId('week')).toEqual({ ann: score })
 })
