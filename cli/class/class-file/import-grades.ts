@@ -17,6 +17,7 @@ import type { ClassRosters } from './read-rosters.ts'
 import { parseDecimal, withLine, type FileReference } from './values.ts'
 
 const gradeHeader = /^(?:grades?|scores?|points|marks?)$/
+const commentHeader = /^(?:comments?|feedback|notes?|remarks?)$/
 const formatHint = 'Use a CSV file with the header "id,grade" and one row for each student.'
 
 type Rosters = Pick<ClassRosters, 'students' | 'remembered'>
@@ -82,11 +83,12 @@ function readCells(reference: FileReference, table: Table, options: ImportOption
   const file = reference.source.text()
   const nameColumns = findNameColumns(table)
   const gradeColumn = findGradeColumn(reference, table, nameColumns, options)
-  return table.rows.flatMap(({ line, cells }) => {
+  return table.rows.flatMap(({ line, cells, hasExtraComma }) => {
     const cell = cleanCell(cells[gradeColumn]!)
     const names = nameColumns.map((i) => cleanCell(cells[i]!)).filter((name) => name !== '')
     if (isBlank(cell) || names.includes('Points Possible')) return []
     try {
+      if (hasExtraComma) rejectSplitGrade(table, cells, gradeColumn)
       const points = parseGrade(cell, options.entry.outOf)
       const name = names.find((each) => lookUpStudents(each, students).length === 1) ?? names[0] ?? ''
       const owners = requireStudents(name, students, remembered)
@@ -166,6 +168,20 @@ function findGradeColumn(
       ? `It isn't clear which column of ${file} has the grades.`
       : `${file} needs one column named ${quote(column)}.`,
     `Set "column" in this assignment to one of its headers: ${header.map(quote).join(', ')}.`,
+  )
+}
+
+/** Throws if a decimal comma may have split the grade, and so pushed a number into a column of text. */
+function rejectSplitGrade({ header, rows }: Table, cells: readonly string[], gradeColumn: number): void {
+  const isNumber = (cell: string): boolean => /^\d[\d.,/% ]*$/.test(cell)
+  const hasText = (column: number): boolean =>
+    commentHeader.test(normalizeHeader(header[column]!)) || rows.some((row) => !isNumber(row.cells[column]!))
+  const [whole = '', fraction = ''] = cells.slice(gradeColumn)
+  if (!/^\d+$/.test(whole) || !isNumber(fraction) || fraction.includes('.')) return
+  if (!cells.some((cell, column) => column > gradeColumn && isNumber(cell) && hasText(column))) return
+  throw new UsageError(
+    `The row has more cells than the header, so the grade could be ${whole} or ${quote(`${whole},${fraction}`)}.`,
+    `Write ${whole}.${fraction}, or remove the comma at the end of the row if the grade is ${whole}.`,
   )
 }
 

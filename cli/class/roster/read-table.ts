@@ -6,6 +6,8 @@ export interface TableRow {
   readonly line: number
   /** The row's cells, trimmed and padded with empty cells to the length of the header. */
   readonly cells: readonly string[]
+  /** Set if the row has more commas than the header, as a decimal comma before an empty last cell would cause. */
+  readonly hasExtraComma?: true
 }
 
 /** A parsed CSV file, without any title lines above its header. */
@@ -33,7 +35,7 @@ export function readTable(
   const label = `${noun} ${file}`
   const [, declaredDelimiter, rest] = /^\s*sep=(.)\s*?(?:\r\n|\r|\n)([^]*)$/i.exec(text) ?? []
   const skipped = declaredDelimiter === undefined ? 0 : 1
-  let best: { readonly known: number; readonly at: number; readonly rows: readonly TableRow[] } | undefined
+  let best: { known: number; at: number; rows: readonly TableRow[]; delimiter: string } | undefined
   let parseError: CsvError | undefined
   for (const delimiter of declaredDelimiter === undefined ? delimiters : [declaredDelimiter]) {
     const rows = parseRows(rest ?? text, delimiter)
@@ -43,7 +45,7 @@ export function readTable(
     }
     for (const [at, { cells }] of rows.slice(0, maxHeaderRow).entries()) {
       const known = new Set(cells.filter(isKnown)).size
-      if (known > (best?.known ?? 0)) best = { known, at, rows }
+      if (known > (best?.known ?? 0)) best = { known, at, rows, delimiter }
     }
   }
   if (best === undefined) {
@@ -57,6 +59,7 @@ export function readTable(
     rows: rows.map(({ line, cells }) => ({
       line: line + skipped,
       cells: fitToHeader(cells, header, label, line + skipped),
+      ...(best.delimiter === ',' && cells.length > header.length && { hasExtraComma: true }),
     })),
   }
 }

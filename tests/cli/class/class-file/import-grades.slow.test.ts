@@ -65,6 +65,20 @@ describe('a list of grades files', () => {
     expect(runs.byId('talk')).toEqual(grades)
   })
 
+  it('refuses a decimal comma before an empty comment', async () => {
+    const runs = createClass({ '2.csv': 'id,grade,comment\nbob,17,5,' })
+    await expect(runs.gradeFile(classFile())).rejects.toThrow('the grade could be 17 or "17,5"')
+  })
+
+  it.each(['id,grade,comment\nbob,17,Good,', 'id;grade;comment\nbob;17;5;', 'id,grade,max\nbob,17,20,'])(
+    'accepts the trailing separator in %j',
+    async (text) => {
+      const runs = createClass({ '2.csv': text })
+      await runs.gradeFile(classFile())
+      expect(runs.byId('talk')).toEqual({ ann: '29', bob: '85' })
+    },
+  )
+
   it('keeps the manual grades of an assignment that is renamed while its file becomes a list', async () => {
     const runs = createClass({})
     await runs.gradeFile(classFile('talk: { grades: 2.csv, outOf: 20 }'))

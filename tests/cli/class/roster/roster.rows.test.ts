@@ -41,7 +41,7 @@ describe('readTable', () => {
     ['a short row', 'id,name,x\na,b', 2, ['a', 'b', '']],
     ['quotes inside a cell', 'id,name\ra,b "c" d', 2, ['a', 'b "c" d']],
   ])('returns the right row and line number for a file with %s', (_, text, line, cells) => {
-    expect(table(text)?.rows).toEqual([{ line, cells }])
+    expect(table(text)?.rows).toMatchObject([{ line, cells }])
   })
 
   it('looks for the header only in the first 20 lines', () => {
