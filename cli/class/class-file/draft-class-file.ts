@@ -10,7 +10,7 @@ import { studentDeadline, listStudents, type Student } from '../roster/student.t
 import { dayMs } from '../roster/timestamps.ts'
 import { formatLateRule } from '../grades/late-rule.ts'
 import { labAssignments, type Assignment, type LabAssignment, type StoredTerm } from '../term/assignment.ts'
-import { formatExactTime, formatTime } from '../term/format-time.ts'
+import { formatDeadline, formatTime } from '../term/format-time.ts'
 import type { TermRules } from '../term/term-rules.ts'
 import { findMax } from '../term/weigh-grades.ts'
 
@@ -144,13 +144,13 @@ function labFields({ labs, settings }: LabAssignment, zone: string): object {
   const due = deadlines.length === 0 ? null : Math.min(...deadlines)
   const extensions = students
     .filter((student) => studentDeadline(student, settings.due ?? due, zone) !== due)
-    .map((student) => [student.id, formatExactTime(studentDeadline(student, settings.due ?? due, zone)!, zone)])
+    .map((student) => [student.id, formatDeadline(studentDeadline(student, settings.due ?? due, zone)!, zone)])
   const groups = [...Map.groupBy(students, ({ group }) => group)]
     .filter(([group]) => group !== '')
     .map(([group, members]) => [group, members.map(({ id }) => id)])
   return {
     labs: settings.labs.length > 0 ? settings.labs : labs,
-    ...(due !== null && { due: formatExactTime(due, zone) }),
+    ...(due !== null && { due: formatDeadline(due, zone) }),
     late: settings.late === null || due === null ? 'none' : formatLateRule(settings.late),
     ...(extensions.length > 0 && { extensions: Object.fromEntries(extensions) as object }),
     groups: Object.fromEntries(groups) as object,

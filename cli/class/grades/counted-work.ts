@@ -11,7 +11,7 @@ import { isChosenBy } from '../submissions/match-students.ts'
 import type { ClassSettings } from './class-settings.ts'
 import type { LateDayUse } from './lateness.ts'
 import type { UnmatchedSubmission } from './ownership.ts'
-import type { ScoredTimeNote } from './time-notes.ts'
+import type { TimeNote } from './time-notes.ts'
 import type { UploadOrder } from './upload-times.ts'
 
 /** The lab submission that a student's grade for one lab is based on. */
@@ -27,7 +27,7 @@ export interface CountedWork {
   readonly versions?: readonly LabSubmission[]
   /** The one of those that counts. */
   readonly upload?: LabSubmission
-  readonly timeNotes?: readonly ScoredTimeNote[]
+  readonly timeNotes?: readonly TimeNote[]
 }
 
 /** The inputs to one student's grade. */

@@ -5,7 +5,7 @@ import { dayMs } from '../roster/timestamps.ts'
 import { latePenalty, type LateRule } from './late-rule.ts'
 import { studentDeadline, type Student } from '../roster/student.ts'
 import type { SubmissionTime } from '../submissions/lab-submission.ts'
-import { describeTime } from '../term/format-time.ts'
+import { describeTimes } from '../term/format-time.ts'
 
 /** How late one lab is, along with the deadline and submission time used in the calculation. */
 export interface LabLateness {
@@ -59,8 +59,7 @@ export function describeLatePenalty(
   points: number,
   timeZone?: string,
 ): string {
-  const due = describeTime(deadline ?? 0, timeZone)
-  const at = describeTime(time.at ?? 0, timeZone)
+  const [due, at] = describeTimes(deadline ?? 0, time.at ?? 0, timeZone)
   const source = time.from === 'files' ? ', based on file dates' : ''
   const capNote = rule !== null && penalty === rule.most ? ' (the maximum penalty)' : ''
   return (

@@ -97,7 +97,7 @@ function reviewTimes(
 ): Review[] {
   if (grade.points === null || grade.byHand !== undefined) return []
   return timeNotes.map((note) => {
-    const reasons = describeTimeNote(note, settings)
+    const reasons = describeTimeNote(note, settings.timeZone)
     const uploadIds = note.kind === 'stale' ? [uploadId(note.work)] : []
     return { student, lab, grade, reasons, isQuestion: false, timeKey: noteKey(note), uploadIds }
   })

@@ -1,11 +1,10 @@
 /** Finds the doubtful times that grading today's files alone wouldn't reveal. We can't tell a slip from a resubmission. */
-import { formatCount } from '../../shared/format.ts'
 import { setTimeOption, uploadId } from '../history/upload-ids.ts'
 import { dayMs } from '../roster/timestamps.ts'
 import { uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
 import { isFlaggedLate } from '../submissions/platform-names.ts'
 import { formerTimes, isGiven, isTyped, timeOf, unknownTime } from '../submissions/upload.ts'
-import { describeTime } from '../term/format-time.ts'
+import { describeTimes, fileDateMark, markFileDate } from '../term/format-time.ts'
 import type { ClassSettings } from './class-settings.ts'
 import { mayHaveGainedHelper } from './lab-program.ts'
 
@@ -22,11 +21,6 @@ export interface TimeNote {
   readonly at: number
   /** The time in the files, the replaced time, the time at which we read the code, or the deadline. */
   readonly otherAt: number
-}
-
-export interface ScoredTimeNote extends TimeNote {
-  /** What the upload would earn at `otherAt`, without late days. */
-  readonly otherScore: number
 }
 
 interface NoteInputs {
@@ -46,16 +40,12 @@ export function reliesOnFileDates(times: readonly SubmissionTime[], due: number 
 }
 
 /** Tries every number of late days, because a time that saves one can raise another assignment's grade. */
-export function findTimeNotes(inputs: NoteInputs): ScoredTimeNote[] {
+export function findTimeNotes(inputs: NoteInputs): TimeNote[] {
   const { late, rules } = inputs.settings
   if (late === null || inputs.versions.every((work) => isUndisputed(work, inputs.labTime(work)))) return []
   const budgets = Array.from({ length: (rules?.freeDays ?? 0) + 1 }, (_, days) => days)
   const notes = budgets.flatMap((days) => findNotesWith(days, inputs))
-  const distinct = new Map(notes.map((note) => [noteKey(note), note]))
-  return Array.from(distinct.values(), (note) => ({
-    ...note,
-    otherScore: inputs.scoreAt(note.work, { at: note.otherAt, from: 'roster' }, 0),
-  }))
+  return [...new Map(notes.map((note) => [noteKey(note), note])).values()]
 }
 
 /** Has the same value in every run that makes the same note. */
@@ -66,11 +56,9 @@ export function noteKey({ kind, work, at, otherAt }: TimeNote): string {
 }
 
 /** Tells the instructor what we found, and then how to change it. */
-export function describeTimeNote(
-  { kind, work, at, otherAt, otherScore }: ScoredTimeNote,
-  { timeZone, rules }: Pick<ClassSettings, 'timeZone' | 'rules'>,
-): string[] {
-  const time = describeTime(at, timeZone)
+export function describeTimeNote({ kind, work, at, otherAt }: TimeNote, timeZone: string | undefined): string[] {
+  const [otherTime, ownTime] = describeTimes(otherAt, at, timeZone)
+  const time = ownTime + markFileDate(timeOf(work))
   if (kind === 'flagged') {
     const step = work.isArchived
       ? `grade again with ${setTimeOption(work)}`
@@ -83,12 +71,13 @@ export function describeTimeNote(
   const { former, inheritedAt } = timeOf(work)
   const isTimeBeforeRepair = former?.at === otherAt && inheritedAt === otherAt
   const isFormerTime = kind === 'changed' || kind === 'predated' || (kind === 'inherited' && isTimeBeforeRepair)
-  const points = `${formatCount(otherScore, 'points')}${rules?.freeDays ? ' without late days' : ''}`
-  const restoreStep = `it earns ${points}: grade again with ${setTimeOption(work, otherAt, timeZone)}`
+  // A file's date may only be that of a download, so we leave the time for the instructor to fill in.
+  const isFileDate = kind === 'predated' || (kind === 'inherited' && former?.from === 'files')
+  const restoreStep = `grade again with ${setTimeOption(work, isFileDate ? undefined : otherAt, timeZone)}`
   if (isFormerTime && mayHaveGainedHelper(work)) {
     const contrast = isTimeBeforeRepair ? 'but its code is also stored without its helper, at' : 'instead of'
     return [
-      `"${uploadName(work)}" counts as submitted at ${time}, ${contrast} ${describeTime(otherAt, timeZone)}`,
+      `"${uploadName(work)}" counts as submitted at ${time}, ${contrast} ${otherTime}${isFileDate ? fileDateMark : ''}`,
       "Peerlab can't tell whether the student added a helper or only the time changed",
       `if the first upload already had every helper, ${restoreStep}`,
     ]
@@ -101,31 +90,31 @@ export function describeTimeNote(
   }
   if (kind === 'predated') {
     return [
-      `"${uploadName(work)}" counts as submitted at ${time}, but the same code had a file date of ${describeTime(otherAt, timeZone)}`,
-      `if the student also submitted this code earlier, grade again with ${setTimeOption(work)}`,
+      `"${uploadName(work)}" counts as submitted at ${time}, but the same code had a file date of ${otherTime}`,
+      `if the student also submitted this code earlier, ${restoreStep}`,
     ]
   }
   if (kind === 'changed') {
     return [
-      `the time of "${uploadName(work)}" changed from ${describeTime(otherAt, timeZone)} to ${time}, but its code didn't`,
+      `the time of "${uploadName(work)}" changed from ${otherTime} to ${time}, but its code didn't`,
       `if the first time was right for this code, ${restoreStep}`,
     ]
   }
   if (kind === 'undated') {
     return [
-      `"${uploadName(work)}" counts as submitted at ${time}, which is only a file date, and a download can change that`,
+      `"${uploadName(work)}" counts as submitted at ${time}, but copying or downloading can change that date`,
       `to correct or confirm that time, grade again with ${setTimeOption(work)}`,
     ]
   }
   if (kind === 'stale') {
     return [
-      `"${uploadName(work)}" counts as submitted at ${time}, as recorded earlier, but the files say ${describeTime(otherAt, timeZone)}`,
+      `"${uploadName(work)}" counts as submitted at ${time}, as recorded earlier, but the files say ${otherTime}${markFileDate(work.shownTime)}`,
       `to correct or confirm that time, grade again with ${setTimeOption(work)}`,
     ]
   }
   const finding =
     kind === 'future'
-      ? `"${uploadName(work)}" counts as submitted at ${time}, but Peerlab had read it by ${describeTime(otherAt, timeZone)}`
+      ? `"${uploadName(work)}" counts as submitted at ${time}, but Peerlab had read it by ${otherTime}`
       : `an overwritten version of "${uploadName(work)}" would earn more, but counts as submitted at ${time}`
   return [finding, `if it was submitted earlier, grade again with ${setTimeOption(work)}`]
 }

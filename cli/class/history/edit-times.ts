@@ -10,7 +10,7 @@ import { findOwnership } from '../grades/ownership.ts'
 import { parseDateOption } from '../parse-options.ts'
 import { parsePrintedTime } from '../roster/printed-time.ts'
 import { listStudents } from '../roster/student.ts'
-import { isSameMinute, type DateOptions } from '../roster/timestamps.ts'
+import { minuteMs, type DateOptions } from '../roster/timestamps.ts'
 import { wordingFor } from '../spell-option.ts'
 import type { LabSubmission, SubmissionTime } from '../submissions/lab-submission.ts'
 import { isGiven, isInDoubt, timeOf } from '../submissions/upload.ts'
@@ -125,10 +125,16 @@ function parseSetTime(text: string, dates: DateOptions): TimeEdit {
       'Copy the ID from "Stored uploads" in index.html, as in --set-time 3f9a01c2=2027-02-08T17:58.',
     )
   }
+  // Most messages leave out the seconds, so a time without them confirms the one that the upload has in that minute.
+  const hasSeconds = at % minuteMs !== 0 || /\d:\d\d:\d\d/.test(date!)
+  const timeFor = (upload: LabSubmission): number => {
+    const known = hasSeconds ? [] : [upload.shownTime?.at, timeOf(upload).at]
+    return known.find((each) => each && each >= at && each < at + minuteMs) ?? at
+  }
   return {
-    apply: (upload, own) => (findUploads(id, own).includes(upload) ? setTime(upload, at, own) : undefined),
+    apply: (upload, own) => (findUploads(id, own).includes(upload) ? setTime(upload, timeFor(upload), own) : undefined),
     describe: (changed) => {
-      if (changed.length > 0) return describeSetTime(changed[0]!, at, dates.zone)
+      if (changed.length > 0) return describeSetTime(changed[0]!, timeFor(changed[0]!), dates.zone)
       throw new UsageError(
         `Invalid --set-time: no upload has the ID "${safeLine(id)}".`,
         'Copy the ID from "Stored uploads" in index.html.',
@@ -141,7 +147,7 @@ function describeSetTime(upload: LabSubmission, at: number, zone: string | undef
   const action = `Setting the time of ${listNames([upload])} (${upload.lab}) to ${describeTime(at, zone)}.`
   const { at: before } = timeOf(upload)
   if (before === null) return `${action} It had none.`
-  if (isSameMinute(at, before)) return `${action} It had that time, which is now confirmed.`
+  if (at === before) return `${action} It had that time, which is now confirmed.`
   const distance = `${formatDuration(Math.abs(at - before))} ${before < at ? 'earlier' : 'later'}`
   return `${action} It was ${describeTime(before, zone)}, ${distance}. To go back, use ${setTimeOption(upload, before, zone)}`
 }
@@ -154,7 +160,7 @@ function setTime(upload: LabSubmission, at: number, own: readonly LabSubmission[
 function overruleTime(upload: LabSubmission, at: number): SubmissionTime {
   const shown = upload.isArchived ? undefined : upload.shownTime
   if (shown === undefined || !isGiven(shown)) return { at, from: 'roster' }
-  return isSameMinute(at, shown.at) ? shown : { at, from: 'roster', rejectedAt: shown.at }
+  return at === shown.at ? shown : { at, from: 'roster', rejectedAt: shown.at }
 }
 
 function listNames(uploads: readonly LabSubmission[]): string {

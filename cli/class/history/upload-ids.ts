@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { labCodeHasher } from '../grades/lab-code.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { formerTimes, mayBeSameUpload, timeOf } from '../submissions/upload.ts'
-import { formatTime } from '../term/format-time.ts'
+import { formatExactTime } from '../term/format-time.ts'
 
 /** An upload from an earlier release has no receipt yet, so this returns the ID that the next run will store. */
 export function uploadId(upload: LabSubmission): string {
@@ -49,7 +49,7 @@ export function idAfterRereading(upload: LabSubmission, stored: readonly LabSubm
 
 /** Without a time, the option has a placeholder for the instructor to replace. */
 export function setTimeOption(upload: LabSubmission, at?: number, timeZone?: string): string {
-  return `--set-time ${uploadId(upload)}=${at === undefined ? 'TIME' : formatTime(at, timeZone).replace(' ', 'T')}`
+  return `--set-time ${uploadId(upload)}=${at === undefined ? 'TIME' : formatExactTime(at, timeZone).replace(' ', 'T')}`
 }
 
 /** The ID that release 11 printed, which changes with the upload's time. */

@@ -3,7 +3,7 @@ import { html, type Markup } from '../../../shared/html.ts'
 import { roundToHundredths } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
-import { formatTime } from '../term/format-time.ts'
+import { formatTimes } from '../term/format-time.ts'
 import {
   findTermGrade,
   formatTermGrade,
@@ -80,7 +80,8 @@ function assignmentSection(grade: StudentGrade, term: TermResults, own: Assignme
 
 function times({ deadline, submittedAt }: AssignmentGrade, timeZone: string): Markup | null {
   const facts: string[] = []
-  if (deadline !== null) facts.push(`Your deadline: ${formatTime(deadline, timeZone)}`)
-  if (submittedAt !== null) facts.push(`Submitted: ${formatTime(submittedAt, timeZone)}`)
+  const [due, submitted] = formatTimes(deadline ?? submittedAt ?? 0, submittedAt ?? 0, timeZone)
+  if (deadline !== null) facts.push(`Your deadline: ${due}`)
+  if (submittedAt !== null) facts.push(`Submitted: ${submitted}`)
   return facts.length === 0 ? null : html`<p class="soft">${facts.join(' · ')} (${timeZone})</p>`
 }

@@ -8,7 +8,7 @@ import { identifyStudents } from '../history/identify-students.ts'
 import type { Results } from '../history/state.ts'
 import { displayName } from '../roster/student.ts'
 import { activeAssignments, scoredAssignments, type LabAssignment } from '../term/assignment.ts'
-import { formatExactTime } from '../term/format-time.ts'
+import { formatDeadline } from '../term/format-time.ts'
 import { findRenames, type Change, type ClassPair } from './class-pair.ts'
 
 /** The first releases stored that a key or a roster was used, but not its path. */
@@ -110,7 +110,7 @@ export function listSavedOptions({ current, saved }: Pick<ClassPair, 'current' |
 /** The saved options describe only the last download, so the instructor has to grade the others again. */
 function compareEarlierDeadlines({ current, saved }: ClassPair): Change[] {
   const toOptions = ({ settings: { due, late } }: LabAssignment): string => {
-    const deadline = due === null ? 'none' : formatExactTime(due, current.settings.timeZone)
+    const deadline = due === null ? 'none' : formatDeadline(due, current.settings.timeZone)
     const rule = late && formatLateRule(late)
     return `--due ${formatArgument(deadline)} --late ${rule ? `${rule.rate} --late-max ${rule.max}` : 'none'}`
   }

@@ -6,7 +6,7 @@ const options = { due: '2026-11-30', late: '10%/day' }
 const datedOn = (day: number) => ({ text: gossipWith('deliver'), time: Date.UTC(2026, 10, day) })
 
 test.each([
-  ['lists', '2026-11-29', '"cem" counts as submitted at 2026-12-02 00:00 UTC, which is only a file date', true],
+  ['lists', '2026-11-29', '"cem" counts as submitted at 2026-12-02 00:00 UTC (a file date), but', true],
   ['only names', '', 'Late by a file date: cem.', false],
 ])('%s a student who is late by a file date, if the roster has the time %j', async (_, time, text, isListed) => {
   const runs = new ClassRuns(`id,handed_in\nann,${time}\nbob,\ncem,\n`)
@@ -14,4 +14,27 @@ test.each([
   const { output } = await runs.grade('week', files, { ...options, timeZone: 'UTC' })
   expect(output).toContain(text)
   expect(output.includes('review 1 grade')).toBe(isListed)
+})
+
+test.each([
+  ['2026-11-30 18:00:40', '2026-12-03 12:00', '9'],
+  ['2026-11-30 18:00', '2026-11-30 18:00:40', '10'],
+])('the printed --set-time restores %s after it became %s', async (first, second, score) => {
+  const runs = new ClassRuns(`id,handed_in\nann,${first}\n`)
+  const rules = { ...options, due: '2026-11-30 18:00', timeZone: 'UTC' }
+  await runs.grade('week', { 'ann/gossip.ts': datedOn(29) }, rules)
+  runs.setRoster(`id,handed_in\nann,${second}\n`)
+  const { output } = await runs.grade('week')
+  await runs.grade('week', {}, { setTime: /--set-time (\w+=2026\S+)/.exec(output)![1] })
+  expect(runs.scores).toEqual({ ann: score })
+})
+
+test('leaves the time blank if the first one was a file date, also after a helper was found', async () => {
+  const runs = new ClassRuns('id,handed_in\nann,\n')
+  const main = { ...datedOn(29), text: `import './utils.ts'\n${gossipWith('deliver')}` }
+  await runs.grade('week', { 'ann/src/gossip.ts': main }, { ...options, timeZone: 'UTC' })
+  await runs.grade('week', { 'ann/lib/utils.ts': { ...datedOn(29), text: '' } })
+  runs.setRoster('id,handed_in\nann,2026-12-03 12:00\n')
+  const { output } = await runs.grade('week')
+  expect(output).toMatch(/2026-11-29 00:00 UTC \(a file date\)\n.*\n.*--set-time \w+=TIME\n/)
 })

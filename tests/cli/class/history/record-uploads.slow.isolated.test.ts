@@ -47,10 +47,10 @@ it.each([
 })
 
 it.each([
-  ["the roster's time", { handedIn: onTime }, [[0, 10], '2026-11-29T10:00']],
-  ['its first file date', { copiedAt: late }, [[6, 10], '2026-11-29T10:00']],
-  ['an earlier time from --set-time', { handedIn: late, setTime: onTime }, [[6, 10], '2026-11-29T10:00']],
-  ['a later time from --set-time', { handedIn: onTime, setTime: late }, [[10, 6], '2026-12-04T10:00']],
+  ["the roster's time", { handedIn: onTime }, [[0, 10], '2026-11-29T10:00:00']],
+  ['its first file date', { copiedAt: late }, [[6, 10], 'TIME']],
+  ['an earlier time from --set-time', { handedIn: late, setTime: onTime }, [[6, 10], '2026-11-29T10:00:00']],
+  ['a later time from --set-time', { handedIn: onTime, setTime: late }, [[10, 6], '2026-12-04T10:00:00']],
 ])("lists a zero with %s for review if the stored hash doesn't cover the helper", async (_, times, expected) => {
   expect(await upgrade('utils.ts', times)).toEqual(expected)
 })

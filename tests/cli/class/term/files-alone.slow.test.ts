@@ -157,6 +157,6 @@ it.each([
   expect(reasons.slice(0, 3)).toEqual([
     `"ann" counts as submitted at 2026-11-12 10:00 UTC, ${contrast} 2026-11-10 10:00 UTC`,
     "Peerlab can't tell whether the student added a helper or only the time changed",
-    'if the first upload already had every helper, it earns 10 points: grade again with --set-time ID=2026-11-10T10:00',
+    'if the first upload already had every helper, grade again with --set-time ID=2026-11-10T10:00:00',
   ])
 })
