@@ -6,11 +6,11 @@ import { haveSameProgram } from '../grades/lab-program.ts'
 import type { Review } from '../grades/reviews.ts'
 import { setTimeOption, uploadId } from '../history/upload-ids.ts'
 import { quoteStudentId } from '../shell-quote.ts'
-import { workKey, type LabSubmission } from '../submissions/lab-submission.ts'
+import { workKey, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
 import { hasGivenTime, isConfirmed, isGiven, timeOf, unknownTime } from '../submissions/upload.ts'
 import type { StoredTerm } from './assignment.ts'
 import { withoutHistory } from './build-term.ts'
-import { describeTime } from './format-time.ts'
+import { describeTime, markFileDate } from './format-time.ts'
 import { describeScore, describeScores, findDifferences, type Difference, type Finding } from './grade-differences.ts'
 import { codeReportFinder, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
 import type { SettleGrade } from './spend-late-days.ts'
@@ -152,23 +152,24 @@ function findSameProgram(upload: LabSubmission, { versions = [] }: CountedWork):
 
 /** @param listed the work that today's files alone would give */
 function describeCause(upload: LabSubmission, listed: CountedWork, timeZone: string | undefined): string[] {
-  const describe = (at: number | null = null): string => (at === null ? 'an unknown time' : describeTime(at, timeZone))
+  const describe = (time: SubmissionTime = unknownTime): string =>
+    time.at === null ? 'an unknown time' : describeTime(time.at, timeZone) + markFileDate(time)
   const { at } = timeOf(upload)
-  const stored = `upload ${uploadId(upload)} is stored as submitted at ${describe(at)}`
+  const stored = `upload ${uploadId(upload)} is stored as submitted at ${describe(timeOf(upload))}`
   const hasSameTime = at !== null && at === upload.shownTime?.at
   if (!upload.isOverwritten) {
     if (hasSameTime) return [`${stored}, but the files also give that time to another upload`]
-    return [`${stored}, but the files say ${describe(upload.shownTime?.at)}`]
+    return [`${stored}, but the files say ${describe(upload.shownTime)}`]
   }
   const copy = findSameProgram(upload, listed)
   if (copy !== undefined) {
     return [
-      `${stored}, but the files have the same code for this lab at ${describe(timeOf(copy).at)}`,
+      `${stored}, but the files have the same code for this lab at ${describe(timeOf(copy))}`,
       'either that code was submitted twice and the grade is right, or one of the times is wrong',
     ]
   }
   // The code could still be somewhere in the files, as in a copy that we didn't choose.
   return [
-    `${stored}, but Peerlab wouldn't grade that code from the files${hasSameTime ? ', which have no newer time' : ''}`,
+    `${stored}, and other work has taken its place in today's files${hasSameTime ? ', which have no newer time' : ''}`,
   ]
 }

@@ -8,7 +8,7 @@ import { hourOf } from './term-directory.ts'
 
 /** Each pattern has the upload's ID, and any time that the claim is about. */
 const claims = [
-  [/upload (?<id>\w+) is stored .* wouldn't grade that code/g, ({ listed }) => !listed],
+  [/upload (?<id>\w+) is stored .* other work has taken its place/g, ({ listed }) => !listed],
   [/--upload (?<id>\w+)/g, ({ listed }) => !listed],
   [
     /upload (?<id>\w+) is stored .* the same code for this lab at (?<time>.*)/g,

@@ -69,7 +69,7 @@ it.each(['none', { rate: '10%/day' }])('reports replaced code until it is withdr
     0,
     '25',
     "today's files alone would give 10 points instead of 25",
-    `upload ${upload} is stored as submitted at ${onTime} UTC, but Peerlab wouldn't grade that code from the files, which have no newer time`,
+    `upload ${upload} is stored as submitted at ${onTime} UTC, and other work has taken its place in today's files, which have no newer time`,
     `npx peerlab class withdraw 1001 03-gossip --upload ${upload} --out "${week.runs.out}"`,
   ])
   await week.runs.run((context) => withdraw(context, { student: '1001', upload, out: week.runs.out }))
@@ -159,7 +159,7 @@ it('reports an overwritten version that would earn more if its file date were ea
   await week.grade(typed(''), { anyway: true })
   const result = await week.download('1001/gossip.ts', 'deliver once').grade(typed(onTime))
   expect(reasonsIn(result)).toEqual([
-    `an overwritten version of "1001" would earn more, but counts as submitted at ${late} UTC`,
+    `an overwritten version of "1001" would earn more, but counts as submitted at ${late} UTC (a file date)`,
     `if it was submitted earlier, grade again with --set-time ${printedTime(result)}`,
   ])
 })
