@@ -1,6 +1,7 @@
 /** Tells a middle name that the roster lacks from another person's name that contains a student's. */
+import { readManifests } from '../../grading/lab/manifest.ts'
 import { formerRows } from '../roster/identity.ts'
-import { nameKey, nameRotations } from '../roster/name-keys.ts'
+import { nameKey, nameWords } from '../roster/name-keys.ts'
 import type { Student } from '../roster/student.ts'
 import { hasName, type Claim, type Matches } from './match-students.ts'
 import type { Owner } from './platform-names.ts'
@@ -10,6 +11,10 @@ const onRoster = ''
 
 /** Capitalized words, as in `Mary Ann Ash` or `Ash, Mary Ann`. */
 const fullName = /^\p{Lu}[\p{L}\p{M}'’.-]*(?:,? \p{Lu}[\p{L}\p{M}'’.-]*)+$/u
+
+/** What people add to the name of a second upload, as in `Ann Ash Final`. */
+const versionWord =
+  /^(?:final|late|latest|new|old|copy|backup|draft|first|second|again|version|attempt|lab|week|homework|assignment|(?:re)?sub|fix|correct|revis|updat)(?:e|ed|ion|mission|mit|mitted)?$/
 
 /**
  * Makes a match by a similar name uncertain if the student also has a submission under another name, because one
@@ -21,6 +26,7 @@ export function doubtSimilarNames(matches: Matches, claims: readonly Claim[], st
   const byOwners = Map.groupBy(claims, ({ name }) => matches.owners.get(name)?.join('\n'))
   for (const student of students) {
     const own = (byOwners.get(student.id) ?? []).filter((claim) => claim.owners.length === 1)
+    if (own.length < 2) continue
     const spellings = own.map((claim) => spellingOf(claim.owners[0]!, student))
     if (new Set(spellings.filter((each) => each !== undefined)).size < 2) continue
     for (const [i, { name }] of own.entries()) {
@@ -38,8 +44,10 @@ function spellingOf({ identifiers, person, number }: Owner, student: Student): s
   const texts = [...identifiers.flat(), ...(person === undefined ? [] : [person])]
   const isKnown = [student, ...formerRows(student)].some((row) => texts.some((text) => hasName(row, text)))
   if (isKnown || (number !== undefined && number === student.number)) return onRoster
-  const startsWithName = (text: string): boolean =>
-    nameRotations(student.name || student.id).some((name) => nameKey(text).startsWith(nameKey(name)))
-  const name = person ?? texts.find((text) => fullName.test(text) && !startsWithName(text))
+  const topics = readManifests().flatMap(({ id }) => nameWords(id))
+  const ownWords = nameWords(student.name)
+  const isLabel = (word: string): boolean =>
+    !ownWords.includes(word) && (versionWord.test(word) || topics.includes(word))
+  const name = person ?? texts.find((text) => fullName.test(text) && !nameWords(text).some(isLabel))
   return name === undefined ? undefined : nameKey(name)
 }

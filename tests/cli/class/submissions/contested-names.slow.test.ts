@@ -12,6 +12,8 @@ test.each([
   [onBrightspace('Ann Ash'), onBrightspace('Mary Ann Ash'), 0],
   [onBrightspace('Ann Ash'), onBrightspace('Ann Ash Smith'), 0],
   ['Ann Ash/gossip.ts', 'Mary Ann Ash/gossip.ts', 0],
+  ['ann/gossip.ts', 'Ann Ash Lee/gossip.ts', 0],
+  ['Ann Ash/gossip.ts', 'Ann Ash Gossip/gossip.ts', 10],
   [onBrightspace('Ann Marie Ash'), onBrightspace('Ann Marie Ash', 2), 10],
   ['Ann Ash/gossip.ts', 'Ann Ash Final/gossip.ts', 10],
 ])('beside %s, the better upload %s leaves Ann with %d points', async (own, other, points) => {
