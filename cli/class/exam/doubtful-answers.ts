@@ -28,7 +28,8 @@ export function reviewAnswers(rows: readonly GradeRow[], assignments: readonly S
         const reasons = [
           'the exam has answers from this student, which would earn ' +
             `${breakdown.points} of ${breakdown.max} points on the sheet`,
-          'to count them, take the student out of the exam\'s "excused" list, and otherwise delete their row',
+          'to count them, move the student from this exam\'s "excused" list to that of any exam that it replaces',
+          'otherwise, delete their row',
         ]
         ignored.push({ student, lab: exam.name, grade: part, reasons, isQuestion: false, isExcused: true })
       }
