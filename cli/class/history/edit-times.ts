@@ -16,7 +16,7 @@ import type { LabSubmission, SubmissionTime } from '../submissions/lab-submissio
 import { isGiven, isInDoubt, timeOf } from '../submissions/upload.ts'
 import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { DeclaredLabs, GradingDeclaration } from '../term/declaration.ts'
-import { describeTime } from '../term/format-time.ts'
+import { describeTime, formatExactTime } from '../term/format-time.ts'
 import { findUploads, setTimeOption } from './upload-ids.ts'
 import { findListedTime, isSetAside } from './upload-states.ts'
 
@@ -144,12 +144,15 @@ function parseSetTime(text: string, dates: DateOptions): TimeEdit {
 }
 
 function describeSetTime(upload: LabSubmission, at: number, zone: string | undefined): string {
-  const action = `Setting the time of ${listNames([upload])} (${upload.lab}) to ${describeTime(at, zone)}.`
   const { at: before } = timeOf(upload)
+  const isSameText = before !== null && before !== at && describeTime(before, zone) === describeTime(at, zone)
+  const describe = (time: number): string =>
+    isSameText ? `${formatExactTime(time, zone)} ${zone ?? 'UTC'}` : describeTime(time, zone)
+  const action = `Setting the time of ${listNames([upload])} (${upload.lab}) to ${describe(at)}.`
   if (before === null) return `${action} It had none.`
   if (at === before) return `${action} It had that time, which is now confirmed.`
   const distance = `${formatDuration(Math.abs(at - before))} ${before < at ? 'earlier' : 'later'}`
-  return `${action} It was ${describeTime(before, zone)}, ${distance}. To go back, use ${setTimeOption(upload, before, zone)}`
+  return `${action} It was ${describe(before)}, ${distance}. To go back, use ${setTimeOption(upload, before, zone)}`
 }
 
 function setTime(upload: LabSubmission, at: number, own: readonly LabSubmission[]): LabSubmission {

@@ -10,7 +10,7 @@ import { studentDeadline, displayName, listStudents, type Student } from '../ros
 import { formatLateRule } from '../grades/late-rule.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import type { Assignment, LabAssignment, StoredTerm } from './assignment.ts'
-import { describeTime, formatTime } from './format-time.ts'
+import { describeTime, formatTime, formatTimes } from './format-time.ts'
 import { countLetters, type AssignmentGrade, type TermResults } from './term-results.ts'
 import { describeRules, noRules } from './term-rules.ts'
 
@@ -64,10 +64,10 @@ function describeLateUploads(
   const uploads = work.map(({ lab, firstSubmitted }) => ({ ...firstSubmitted!, lab, at: firstSubmitted!.at ?? 0 }))
   const lines = new Set<string>()
   for (const { lab, at, from } of uploads) {
-    const { late, penalty } = measureLateness(student, { at, from }, settings)
+    const { late, penalty, deadline } = measureLateness(student, { at, from }, settings)
     if (late === 0) continue
     const hasEarlier = uploads.some((other) => other.lab === lab && other.at < at)
-    const when = `${formatTime(at, settings.timeZone)}${from === 'files' ? ' (file date)' : ''}`
+    const when = `${formatTimes(deadline!, at, settings.timeZone)[1]}${from === 'files' ? ' (file date)' : ''}`
     const condition = penalty > 0 && (settings.rules?.freeDays ?? 0) > 0 ? ' before late days' : ''
     const facts = `${when}, ${formatDuration(late)} late, ${formatPercent(penalty)} penalty${condition}`
     lines.add(hasEarlier ? `resubmitted ${facts} (on this upload only, and the best one counts)` : `submitted ${facts}`)
