@@ -97,6 +97,19 @@ export const patches: readonly Patch[] = [
     replacements: [['<IconButton title="Edit notes"', '<IconButton v-if="__DEV__" title="Edit notes"']],
   },
   {
+    files: ['pages/notes-edit.vue'],
+    reason: 'Slidev saves every note after each edit. The writes race, which loses text and restarts the server.',
+    replacements: [
+      [
+        'const showHelp',
+        'const saved = new Map(slides.value.map(({ no, meta }) => [no, meta.slide.note?.trim()]))\nconst showHelp',
+      ],
+      ['if (slide) {', 'if (slide && note !== saved.get(no)) {\n        saved.set(no, note)'],
+      // The next edit retries a failed save.
+      ['.update({ note })', '.update({ note }).catch(() => saved.delete(no))'],
+    ],
+  },
+  {
     files: ['logic/dark.ts', 'state/storage.ts'],
     reason: 'Slidev works without localStorage, but shows a blank page if the browser blocks access to it.',
     replacements: [['import {', "try { localStorage.getItem('') } catch { delete window.localStorage }\nimport {"]],
