@@ -1,6 +1,7 @@
 import { readonly, ref, shallowReactive } from 'vue'
 import { firstSlideLink } from '../../course/decks/deck-link.ts'
 import type { EntryChange, EntryName, ServerMessage } from '../../stage/protocol/messages.ts'
+import { leavePage } from '../page/leave-page.ts'
 
 /** The shared session state, keyed by entry name. Values are immutable plain data, so shallow reactivity is enough. */
 const entries = shallowReactive(new Map<string, unknown>())
@@ -69,5 +70,5 @@ function applyMessage({ entries: updates, welcome }: ServerMessage): void {
 /** Reloads at the first slide, so that a new audience sees nothing left over from the previous session. */
 function restartForNewSession(): void {
   history.replaceState(null, '', firstSlideLink(location.hash) || location.href)
-  location.reload()
+  leavePage()
 }

@@ -1,4 +1,5 @@
 import { watch } from 'vue'
+import { leavePage } from '../../../ui/page/leave-page.ts'
 import { reconnectCount } from '../../../ui/room/connect-to-stage.ts'
 
 /**
@@ -13,6 +14,6 @@ export function reloadAfterOutage(): void {
   addEventListener('vite:preloadError', () => (hasFailed = true))
   addEventListener('error', onElementError, { capture: true })
   watch(reconnectCount, () => {
-    if (hasFailed) location.reload()
+    if (hasFailed) leavePage()
   })
 }

@@ -1,5 +1,6 @@
 import { watch } from 'vue'
 import { slidesVersionName } from '../../../stage/protocol/presentation.ts'
+import { leavePage } from '../../../ui/page/leave-page.ts'
 import { room } from '../../../ui/room/room-state.ts'
 
 /** Reloads a window that stayed open while the server restarted with other slides, since its slide numbers are stale. */
@@ -9,7 +10,7 @@ export function reloadOnNewSlides(): void {
   watch(
     () => room.get(slidesVersionName),
     (current) => {
-      if (current !== undefined && current !== loaded) location.reload()
+      if (current !== undefined && current !== loaded) leavePage()
     },
   )
 }
