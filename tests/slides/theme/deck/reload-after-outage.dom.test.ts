@@ -34,3 +34,12 @@ test.each([
   }
   expect(reload).toHaveBeenCalledTimes(reloads)
 })
+
+test("a failed module preload is requested again without the cache, which evicts it from WebKit's", async () => {
+  const fetch = vi.fn<() => Promise<Response>>().mockRejectedValue(new TypeError('Load failed'))
+  vi.stubGlobal('fetch', fetch)
+  await watchDownloads()
+  const link = Object.assign(document.createElement('link'), { rel: 'modulepreload', href: 'http://localhost/a.js' })
+  document.head.appendChild(link).dispatchEvent(new Event('error'))
+  expect(fetch).toHaveBeenCalledWith('http://localhost/a.js', { cache: 'reload' })
+})
