@@ -1,11 +1,16 @@
 import { readonly, ref } from 'vue'
 import { heartbeatIntervalMs, roomPath, type EntryChange, type ServerMessage } from '../../stage/protocol/messages.ts'
+import { probeHeader } from '../../stage/protocol/presentation.ts'
 
 const healthCheckIntervalMs = 250
 /** A healthy server accepts a new connection well within this time, so a brief dropout raises no alarm. */
 const reconnectGraceMs = 2000
-/** After many failed connections, Chromium delays each new one by up to 5 s. */
+/** Long enough for a congested network, and for the 5 s by which Chromium can delay a WebSocket. */
 const connectTimeoutMs = 8000
+/** A window probes often for as long as a restart takes, and then slows down to spare the network. */
+const restartDurationMs = 20_000
+const quickProbeIntervalMs = 700
+const slowProbeIntervalMs = 3000
 
 const isDown = ref(false)
 /** True while this window has lost the session server and can't reconnect. */
@@ -27,6 +32,8 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
   let lostAtMs: number | undefined
   /** False for a first connection, however slow it is. */
   let isReconnecting = false
+  let lastProbeMs = 0
+  let pendingProbeCount = 0
   /**
    * The number of unacknowledged changes per entry. Until an entry's changes are acknowledged, the server's values for
    * that entry are stale.
@@ -66,7 +73,19 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
     if (socket.readyState === WebSocket.CONNECTING && Date.now() - lastMessageMs < connectTimeoutMs) return
     isReconnecting = true
     socket.close()
-    open()
+    const isQuick = pendingProbeCount === 0 && Date.now() - lostAtMs < restartDurationMs
+    if (Date.now() - lastProbeMs >= (isQuick ? quickProbeIntervalMs : slowProbeIntervalMs)) void reopenIfServerIsUp()
+  }
+
+  /** Browsers delay a WebSocket after failed ones, Firefox by up to a minute, but they don't delay HTTP requests. */
+  async function reopenIfServerIsUp(): Promise<void> {
+    const lostSocket = socket
+    lastProbeMs = Date.now()
+    pendingProbeCount++
+    const isUp = await isServerUp()
+    pendingProbeCount--
+    // A stalled probe doesn't hold up the next one, which may have reconnected in the meantime.
+    if (isUp && socket === lostSocket) open()
   }
 
   open()
@@ -78,4 +97,15 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
     adjustUnacknowledged(change.entry[0], 1)
     socket.send(JSON.stringify(change))
   }
+}
+
+/** A proxy answers with an error status while the server behind it is down. */
+async function isServerUp(): Promise<boolean> {
+  const response = await fetch('/index.html', {
+    method: 'HEAD',
+    headers: { [probeHeader]: '1' },
+    cache: 'no-store',
+    signal: AbortSignal.timeout(connectTimeoutMs),
+  }).catch(() => undefined)
+  return response?.ok === true
 }

@@ -123,6 +123,7 @@ test('a window ignores stale server values until its own changes are acknowledge
   vi.useFakeTimers({ toFake: ['setInterval', 'Date'] })
   const visibilityListeners: (() => void)[] = []
   vi.stubGlobal('WebSocket', Socket)
+  vi.stubGlobal('fetch', async () => ({ ok: true }))
   vi.stubGlobal('location', { href: 'https://room/7' })
   vi.stubGlobal('document', {
     addEventListener: (_type: string, listener: () => void) => visibilityListeners.push(listener),
@@ -153,9 +154,9 @@ test('a window ignores stale server values until its own changes are acknowledge
     ['place', 0],
   ])
 
-  vi.advanceTimersByTime(3000)
+  await vi.advanceTimersByTimeAsync(3000)
   expect(Socket.all).toHaveLength(1)
-  vi.advanceTimersByTime(250)
+  await vi.advanceTimersByTimeAsync(250)
   const [, second] = Socket.all as [Socket, Socket]
   expect(first.readyState).toEqual(Socket.CLOSED)
   expect(Socket.all).toHaveLength(2)
@@ -164,7 +165,9 @@ test('a window ignores stale server values until its own changes are acknowledge
   // A hidden window reconnects as soon as it's visible. Changes made while disconnected are dropped.
   second.close()
   say({ entry: ['place', 3] })
+  vi.setSystemTime(Date.now() + 1000)
   visibilityListeners[0]!()
+  await vi.advanceTimersByTimeAsync(0)
   expect(second.sent).toEqual([])
   expect(Socket.all).toHaveLength(3)
   Socket.all[2]!.tell(message)
