@@ -15,8 +15,8 @@ import { slidesVersionName } from './protocol/presentation.ts'
 import { Room } from './session/room.ts'
 import { RejectedRequestError } from './http/parse-request.ts'
 import { createRouter, sendText } from './http/router.ts'
-import { routes } from './http/routes.ts'
-import { allowFraming, forbidFraming, isNavigation, isSameOrigin, refuseUpgrade } from './http/same-origin.ts'
+import { isPhone, routes } from './http/routes.ts'
+import { forbidFraming, isNavigation, isSameOrigin, refuseUpgrade } from './http/same-origin.ts'
 import { audienceOrigin, needsPublicUrl, notSharedRefusal } from './http/sharing.ts'
 import { Site } from './http/site.ts'
 import { Store } from './session/store.ts'
@@ -35,13 +35,6 @@ interface Session {
 const addressPollIntervalMs = 2000
 /** The presenter token is renewed at this interval while a presenter window is connected. */
 const tokenRenewalIntervalMs = 600_000
-
-/**
- * After a link on another site, browsers withhold a SameSite=Strict cookie from an HTTP redirect too. A navigation that
- * our own page starts does carry it.
- */
-const redirectPage = `<!doctype html><meta name="referrer" content="no-referrer"><link rel="icon" href="data:,">
-<script>location.replace(location.origin + location.pathname + location.hash)</script>`
 
 const dispatch = createRouter(routes)
 
@@ -207,16 +200,13 @@ export class StageServer {
     this.#session = next
   }
 
-  /** Exchanges a valid `?key=` token for a cookie, and redirects to remove the token from the URL. */
+  /** Exchanges a valid `?key=` token for a cookie. Only an HTTP redirect also hides the token in Firefox's history. */
   #signIn(request: IncomingMessage, response: ServerResponse, pathname: string, key: string): void {
     const isValidToken = key === this.#options.shared?.key
     if (isValidToken) response.setHeader('set-cookie', presenterCookie(request, key))
-    if (isValidToken && request.headers.accept?.includes('text/html')) {
-      allowFraming(response) // The destination decides.
-      response.writeHead(200, { 'content-type': 'text/html', 'cache-control': 'no-store' }).end(redirectPage)
-    } else {
-      response.writeHead(302, { location: pathname }).end()
-    }
+    // After another site's link, the next request lacks the cookie, so `/` would take a phone for a participant's.
+    const location = isValidToken && pathname === '/' && isPhone(request) ? '/index.html' : pathname
+    response.writeHead(302, { location }).end()
   }
 }
 

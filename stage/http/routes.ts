@@ -1,4 +1,5 @@
 /** Declares every HTTP route and its access rule. WebSockets are handled in room.ts and session-network.ts. */
+import type { IncomingMessage } from 'node:http'
 import { renderSVG } from 'uqr'
 import * as v from 'valibot'
 import type { Audience } from '../audience/audience.ts'
@@ -103,6 +104,10 @@ export const routes: readonly StageRoute[] = [
   post(labBoardPath, 'presenter', 'Only the presenter can use the lab board.', runBoardCommand),
 ]
 
+export function isPhone({ headers }: IncomingMessage): boolean {
+  return headers['user-agent']?.includes('Mobi') === true
+}
+
 function get(path: string, access: Access, handle: Handler): StageRoute {
   return { method: 'GET', path, access, handle }
 }
@@ -125,7 +130,7 @@ function appFiles(prefix: string, app: App): readonly StageRoute[] {
 /** A participant who scans the QR code wants the phone page, which links to the slides. */
 async function sendHomePage(exchange: Exchange, { site }: Stage): Promise<void> {
   const { request, response, isPresenter } = exchange
-  if (isPresenter || !request.headers['user-agent']?.includes('Mobi')) return await site.sendDecks(exchange)
+  if (isPresenter || !isPhone(request)) return await site.sendDecks(exchange)
   response.writeHead(302, { location: paths.phonePath, 'cache-control': 'no-store' }).end()
 }
 

@@ -87,10 +87,12 @@ test("the home page redirects a participant's phone to the phone page, but the p
   expect(await redirectOf('/', { headers: phone }), "a participant's phone").toBe('/phone/')
   expect(await redirectOf('/', asPresenter(phone)), "the presenter's phone").toBeNull()
   expect(await redirectOf('/3', { headers: phone }), 'a link to a slide').toBeNull()
+  expect(await redirectOf('/?key=the-leaders-key', { headers: phone }), 'the key, but no cookie').toBe('/index.html')
+  expect(await redirectOf('/?key=other', { headers: phone }), 'a wrong key').toBe('/')
 })
 
 test('a ?key= link sets the presenter cookie only if the token is valid, and the token is always removed from the URL', async () => {
-  const right = await request('/3?key=the-leaders-key')
+  const right = await request('/3?key=the-leaders-key', { headers: { accept: 'text/html' } })
   const wrong = await request('/3?key=other')
   expect(right.headers.get('location'), 'with the right token').toBe('/3')
   expect(wrong.headers.get('location'), 'with a wrong token').toBe('/3')

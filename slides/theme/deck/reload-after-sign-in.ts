@@ -1,20 +1,30 @@
 import { watchEffect } from 'vue'
+import type { Router } from 'vue-router'
 import { audienceTag } from '../../../stage/protocol/presentation.ts'
 import { room } from '../../../ui/room/room-state.ts'
-import { isRestored } from './page-load.ts'
+import { isRestored, loadWithCookie, wasLoadedWithCookie } from './page-load.ts'
 
 /** True if a shared server sent this page without the parts that only a presenter gets, such as a plan's notes. */
 export const isAudiencePage = document.querySelector(`meta[name="${audienceTag}"]`) !== null
 
 /**
- * Reloads a window that may present but has the audience's page, because the presenter signed in later or followed a
- * link from another site. A reloaded page first needs a refusal, so a browser that withholds the cookie can't loop.
+ * Gets the presenter's page for a window that may present but has the audience's, because the presenter followed a link
+ * from another site or signed in later. A second attempt first needs a refusal, so a withheld cookie can't cause a loop.
+ * Never resolves if the window is already leaving.
+ *
+ * @param openedPath the route in the original URL. The audience's page may have redirected it, since it has no start page.
  */
-export function reloadAfterSignIn(): void {
+export async function reloadAfterSignIn(router: Router, openedPath: string): Promise<void> {
   if (!isAudiencePage) return
-  let mayReload = !isRestored()
+  await router.isReady() // Firefox would report the view's canceled download as an error.
+  let wasRefused = false
+  let leaving: Promise<never> | undefined
   watchEffect(() => {
-    if (room.isRefused.value) mayReload = true
-    if (room.leads.value && mayReload) location.reload()
+    if (room.isRefused.value) wasRefused = true
+    if (!room.leads.value) return
+    // A participant's window may be behind, and mustn't take the session back to its own slide.
+    if (wasRefused) leaving = loadWithCookie(location.hash.slice(1), 'restored')
+    else if (!wasLoadedWithCookie) leaving = loadWithCookie(openedPath, isRestored() ? 'restored' : 'requested')
   })
+  await leaving
 }

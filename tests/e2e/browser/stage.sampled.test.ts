@@ -78,12 +78,12 @@ test('all windows follow the projector, and a window that joins late syncs witho
   await expectAllAt(3)
 })
 
-test("the key's link gets the presenter's page at once when it's clicked on another site", async () => {
+test("the key's link gets the presenter's page when it's clicked on another site", async () => {
   const page = await browser.newPage()
   await page.setContent(`<a href="http://localhost:${port}/?key=${key}#/presenter">Remote</a>`)
-  const [request] = await Promise.all([page.waitForRequest(`http://localhost:${port}/`), page.click('a')])
-  expect(await request.headerValue('cookie')).toBe(`peerlab-${port}=${key}`)
-  await page.waitForURL(/#\/presenter\//)
+  const [request] = await Promise.all([page.waitForRequest(/\?signed-in=/), page.click('a')])
+  expect((await request.headerValue('cookie'))?.split('; ')).toContain(`peerlab-${port}=${key}`)
+  await page.waitForURL(`http://localhost:${port}/#/presenter/${deck}/*`)
   await page.close()
 })
 
