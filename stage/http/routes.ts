@@ -65,6 +65,7 @@ export const routes: readonly StageRoute[] = [
   get(packagePath, 'anyone', sendInstaller),
 
   // The session
+  { method: 'POST', path: paths.roomPath, access: 'same-origin', refusal: otherSiteRefusal, handle: answerProbe },
   get('/room.svg', 'anyone', (exchange, { options }) => sendQrCode(exchange, options, '/')),
   get('/leader.svg', 'presenter', (exchange, { options }) =>
     sendQrCode(exchange, options, `/presenter?key=${options.shared?.key}`),
@@ -132,6 +133,11 @@ async function sendHomePage(exchange: Exchange, { site }: Stage): Promise<void> 
   const { request, response, isPresenter } = exchange
   if (isPresenter || !isPhone(request)) return await site.sendDecks(exchange)
   response.writeHead(302, { location: paths.phonePath, 'cache-control': 'no-store' }).end()
+}
+
+/** Tells a disconnected window that it can open its WebSocket again. It changes nothing, so any audience may ask. */
+function answerProbe({ response }: Exchange): void {
+  response.writeHead(204).end()
 }
 
 async function switchPresentation({ request, response }: Exchange, { present }: Stage): Promise<void> {

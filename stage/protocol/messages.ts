@@ -7,7 +7,7 @@ import type { DemoLinks } from './summary.ts'
 
 export type { EntryName, Question }
 
-/** The WebSocket endpoint over which browser windows and the server exchange JSON messages. */
+/** The WebSocket endpoint over which browser windows and the server exchange JSON messages. A POST gets a 204. */
 export const roomPath = '/room'
 
 /** A named piece of shared session state. A null value deletes the entry. */

@@ -91,6 +91,10 @@ test("the home page redirects a participant's phone to the phone page, but the p
   expect(await redirectOf('/?key=other', { headers: phone }), 'a wrong key').toBe('/')
 })
 
+test("answers a disconnected participant's probe", async () => {
+  expect((await request('/room', { method: 'POST' })).status).toBe(204)
+})
+
 test('a ?key= link sets the presenter cookie only if the token is valid, and the token is always removed from the URL', async () => {
   const right = await request('/3?key=the-leaders-key', { headers: { accept: 'text/html' } })
   const wrong = await request('/3?key=other')

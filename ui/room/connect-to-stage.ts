@@ -1,6 +1,5 @@
 import { readonly, ref } from 'vue'
 import { heartbeatIntervalMs, roomPath, type EntryChange, type ServerMessage } from '../../stage/protocol/messages.ts'
-import { probeHeader } from '../../stage/protocol/presentation.ts'
 
 const healthCheckIntervalMs = 250
 /** A healthy server accepts a new connection well within this time, so a brief dropout raises no alarm. */
@@ -99,13 +98,9 @@ export function connectToStage(onMessage: (message: ServerMessage) => void): (ch
   }
 }
 
-/** A proxy answers with an error status while the server behind it is down. */
+/** A proxy answers with an error while the server is down. If it resets the connection, Firefox tries a GET ten times. */
 async function isServerUp(): Promise<boolean> {
-  const response = await fetch('/index.html', {
-    method: 'HEAD',
-    headers: { [probeHeader]: '1' },
-    cache: 'no-store',
-    signal: AbortSignal.timeout(connectTimeoutMs),
-  }).catch(() => undefined)
+  const request = { method: 'POST', signal: AbortSignal.timeout(connectTimeoutMs) }
+  const response = await fetch(roomPath, request).catch(() => undefined)
   return response?.ok === true
 }

@@ -1,6 +1,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import { bundleInParent } from '../../../stage/labs/bundle-in-parent.ts'
+import { roomPath } from '../../../stage/protocol/messages.ts'
 import { Room } from '../../../stage/session/room.ts'
 import { serveRecording } from '../../../stage/http/recorded.ts'
 import { serveLabCode, watchWorkspace } from '../../../stage/labs/workspace.ts'
@@ -27,6 +28,7 @@ export function stagePlugin(workspace: string) {
       httpServer.once('close', room.open(httpServer))
       httpServer.once('close', watchWorkspace(workspace, room))
       middlewares.use((request, response, next) => {
+        if (request.url === roomPath) return void response.writeHead(204).end()
         const handle = async (): Promise<void> => {
           const isHandled =
             (await serveLabCode({ workspace, bundleFile }, request, response)) ||
