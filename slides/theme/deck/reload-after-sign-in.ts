@@ -1,5 +1,6 @@
 import { watchEffect } from 'vue'
-import type { Router } from 'vue-router'
+import type { RouteLocationResolved, Router } from 'vue-router'
+import { planParameter } from '../../../course/decks/deck-link.ts'
 import { audienceTag } from '../../../stage/protocol/presentation.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { isRestored, loadWithCookie, wasLoadedWithCookie } from './page-load.ts'
@@ -12,11 +13,13 @@ export const isAudiencePage = document.querySelector(`meta[name="${audienceTag}"
  * from another site or signed in later. A second attempt first needs a refusal, so a withheld cookie can't cause a loop.
  * Never resolves if the window is already leaving.
  *
- * @param openedPath the route in the original URL. The audience's page may have redirected it, since it has no start page.
+ * @param opened the route in the original URL. The audience's page may have redirected it, since it has no start page.
  */
-export async function reloadAfterSignIn(router: Router, openedPath: string): Promise<void> {
+export async function reloadAfterSignIn(router: Router, opened: RouteLocationResolved): Promise<void> {
   if (!isAudiencePage) return
   await router.isReady() // Firefox would report the view's canceled download as an error.
+  // Only the presenter's page can open a plan. Any other link from another site must leave the session in its own.
+  const kind = opened.query[planParameter] && !isRestored() ? 'requested' : 'restored'
   let wasRefused = false
   let leaving: Promise<never> | undefined
   watchEffect(() => {
@@ -24,7 +27,7 @@ export async function reloadAfterSignIn(router: Router, openedPath: string): Pro
     if (!room.leads.value) return
     // A participant's window may be behind, and mustn't take the session back to its own slide.
     if (wasRefused) leaving = loadWithCookie(location.hash.slice(1), 'restored')
-    else if (!wasLoadedWithCookie) leaving = loadWithCookie(openedPath, isRestored() ? 'restored' : 'requested')
+    else if (!wasLoadedWithCookie) leaving = loadWithCookie(opened.fullPath, kind)
   })
   await leaving
 }

@@ -46,11 +46,11 @@ export default defineAppSetup(async ({ app, router }) => {
   }
   const ownState = sessionMap(`peerlab.own-state:${chosenPlan ?? presentationId}`)
   await joinRoom(watchAlone(isServed ? connectToStage : connectWindows, wantsCaptions, ownState))
-  // Only the presenter's page knows which plan a link selects, so the audience's mustn't move the session first.
-  await reloadAfterSignIn(router, opened.fullPath)
   reloadOnNewSlides()
   // Slidev's dev server keeps an author's windows in sync on its own.
   if (isServed && import.meta.hot === undefined) await syncSlidePosition(router)
+  // A link's slide has now reached the session, which the window follows once it has signed in.
+  await reloadAfterSignIn(router, opened)
   // Preload the simulator and its views so that jumping to a demo is fast. Wait until the first slide has been painted,
   // so that we don't delay it.
   new MutationObserver((_changes, observer) => {

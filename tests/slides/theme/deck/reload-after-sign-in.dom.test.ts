@@ -5,7 +5,13 @@ import { settle } from '../../../ui/support/page.ts'
 import { joinRoom } from '../../../ui/support/room.ts'
 
 /** Opens a link to slide 2, which has since moved to slide 3. Returns the URLs that the window then navigates to. */
-async function open({ answers = [true], search = '', isAudiencePage = true, type = 'navigate' }): Promise<string[]> {
+async function open({
+  answers = [true],
+  search = '',
+  isAudiencePage = true,
+  type = 'navigate',
+  query = {},
+}): Promise<string[]> {
   location.href = `http://localhost/${search}#/3`
   document.head.innerHTML = isAudiencePage ? `<meta name="${audienceTag}">` : ''
   const replace = vi.spyOn(location, 'replace').mockImplementation(() => {})
@@ -13,7 +19,7 @@ async function open({ answers = [true], search = '', isAudiencePage = true, type
   onTestFinished(() => [replace, entries].forEach((spy) => spy.mockRestore()))
   const { welcome } = await joinRoom(null)
   const { reloadAfterSignIn } = await import('../../../../slides/theme/deck/reload-after-sign-in.ts')
-  void reloadAfterSignIn({ isReady: async () => {} } as Router, '/2')
+  void reloadAfterSignIn({ isReady: async () => {} } as Router, { fullPath: '/2', query })
   for (const leads of answers) {
     welcome(leads)
     await settle()
@@ -22,8 +28,9 @@ async function open({ answers = [true], search = '', isAudiencePage = true, type
 }
 
 test.each([
-  [{}, ['/?signed-in=requested#/2']],
-  [{ type: 'reload' }, ['/?signed-in=restored#/2']],
+  [{}, ['/?signed-in=restored#/2']],
+  [{ query: { plan: 'lecture' } }, ['/?signed-in=requested#/2']],
+  [{ query: { plan: 'lecture' }, type: 'reload' }, ['/?signed-in=restored#/2']],
   [{ answers: [false, true] }, ['/?signed-in=restored#/3']],
   [{ answers: [false, true], search: '?signed-in=requested' }, ['/?signed-in=restored#/3']],
   [{ answers: [true, true], search: '?signed-in=requested' }, []],
