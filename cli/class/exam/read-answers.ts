@@ -67,7 +67,7 @@ export function readAnswers({ file, encoding }: AnswersSource): AnswersFile {
 }
 
 function isFilled({ answers, why }: AnswerRow): boolean {
-  return [...answers, why].some((cell) => normalizeAnswer(cell) !== '')
+  return [...answers, why].some((cell) => cell !== '')
 }
 
 function checkColumns(file: string, meanings: readonly (Meaning | undefined)[], questions: readonly number[]): void {

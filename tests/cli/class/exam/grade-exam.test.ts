@@ -186,6 +186,10 @@ test('scales the scores, and gives an absent student 0 unless an unknown row may
   expect(scores('002,B')).toMatchObject([{ student: '001', isAbsent: true }])
 })
 
+test("a file with only a row of dashes isn't still awaited, so that student is absent", () => {
+  expect(grade(`id,${columns}\n002,-,-,-,-,-,-`).absent).toEqual(['002', '001'])
+})
+
 test.each(['-,-,-,-,-,-', 'excused', '3,A'])('the row %s has no valid answer, so it counts as absent', (row) => {
   expect(grade(`id,${columns}\n002,${row}\n001,E`).absent).toEqual(['002'])
 })
