@@ -120,7 +120,8 @@ function findOthersNamed(
 ): Student[] {
   const ownRows = owners.flatMap((owner) => [owner, ...formerRows(owner)])
   const foreign = names.filter((name) => !ownRows.some((row) => isKnownAs(row, name)))
-  return students.filter((student) => foreign.some((name) => isKnownAs(student, name)))
+  // A first or last name can equal another student's login.
+  return students.filter((student) => foreign.some((name) => isKnownAs({ ...student, id: '', also: [] }, name)))
 }
 
 function readGradeTable({ path, source }: FileReference, { column }: ImportedEntry, encoding?: string): Table {
@@ -175,7 +176,7 @@ function findGradeColumn(
 function rejectSplitGrade({ header, rows }: Table, cells: readonly string[], gradeColumn: number): void {
   const isNumber = (cell: string): boolean => /^\d[\d.,/% ]*$/.test(cell)
   const hasText = (column: number): boolean =>
-    commentHeader.test(normalizeHeader(header[column]!)) || rows.some((row) => !isNumber(row.cells[column]!))
+    commentHeader.test(normalizeHeader(header[column]!)) || rows.some(({ cells: row }) => /^\D+$/.test(row[column]!))
   const [whole = '', fraction = ''] = cells.slice(gradeColumn)
   if (!/^\d+$/.test(whole) || !isNumber(fraction) || fraction.includes('.')) return
   if (!cells.some((cell, column) => column > gradeColumn && isNumber(cell) && hasText(column))) return

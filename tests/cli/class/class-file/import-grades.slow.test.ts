@@ -58,6 +58,7 @@ describe('a list of grades files', () => {
   it.each([
     ['id,name,grade\nbob,Ann Ash,10', { ann: '', bob: '' }],
     ['id,First name,Last name,grade\nbob,Ann,Ash,10', { ann: '', bob: '' }],
+    ['id,First name,grade\nbob,Ann,10', { ann: '29', bob: '50' }],
     ['id,name,grade\nbob,Bobby,10', { ann: '29', bob: '50' }],
   ])("withholds both grades only if the name is another student's, in %j", async (text, grades) => {
     const runs = createClass({ '2.csv': text })
@@ -70,7 +71,7 @@ describe('a list of grades files', () => {
     await expect(runs.gradeFile(classFile())).rejects.toThrow('the grade could be 17 or "17,5"')
   })
 
-  it.each(['id,grade,comment\nbob,17,Good,', 'id;grade;comment\nbob;17;5;', 'id,grade,max\nbob,17,20,'])(
+  it.each(['id,grade,comment\nbob,17,Good,', 'id;grade;comment\nbob;17;5;', 'id,grade,max\nbob,17,20,\nann,,,'])(
     'accepts the trailing separator in %j',
     async (text) => {
       const runs = createClass({ '2.csv': text })
