@@ -13,7 +13,7 @@ import { listStudents } from '../roster/student.ts'
 import { minuteMs, type DateOptions } from '../roster/timestamps.ts'
 import { wordingFor } from '../spell-option.ts'
 import type { LabSubmission, SubmissionTime } from '../submissions/lab-submission.ts'
-import { isGiven, isInDoubt, timeOf } from '../submissions/upload.ts'
+import { isGiven, isInDoubt, timeOf, unknownTime } from '../submissions/upload.ts'
 import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { DeclaredLabs, GradingDeclaration } from '../term/declaration.ts'
 import { describeTime, formatExactTime } from '../term/format-time.ts'
@@ -128,8 +128,8 @@ function parseSetTime(text: string, dates: DateOptions): TimeEdit {
   // Most messages leave out the seconds, so a time without them confirms the one that the upload has in that minute.
   const hasSeconds = at % minuteMs !== 0 || /\d:\d\d:\d\d/.test(date!)
   const timeFor = (upload: LabSubmission): number => {
-    const known = hasSeconds ? [] : [upload.shownTime?.at, timeOf(upload).at]
-    return known.find((each) => each && each >= at && each < at + minuteMs) ?? at
+    const known = hasSeconds ? [] : [upload.shownTime ?? unknownTime, timeOf(upload)].filter(isGiven)
+    return known.find((each) => each.at >= at && each.at < at + minuteMs)?.at ?? at
   }
   return {
     apply: (upload, own) => (findUploads(id, own).includes(upload) ? setTime(upload, timeFor(upload), own) : undefined),
