@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path'
 import type { LabReport } from '../grading/report.ts'
 import type { Context } from '../shared/context.ts'
-import { exitCodes, UsageError } from '../shared/failure.ts'
+import { exitCodes, inputRequiredError, UsageError } from '../shared/failure.ts'
 import { yamlEntry } from './spell-option.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { formatCount } from '../shared/format.ts'
@@ -122,7 +122,11 @@ function addShards(earlier: StoredTerm | undefined, shards: readonly Shard[], ta
   const combined = combineShards(shards)
   const declaration = declareFromShards(combined, earlier, target)
   const { term, question } = chooseColumns(buildTerm(declaration), declaration.earlier)
-  if (question !== undefined) throw question
+  if (question !== undefined)
+    throw inputRequiredError(
+      question.message,
+      `${question.fix}\nThen grade every shard again with that, and merge them.`,
+    )
   return {
     term,
     graded: shards,

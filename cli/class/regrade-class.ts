@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { lockGradedClass } from './edit-class.ts'
+import { lockGradedClass, requireColumns } from './edit-class.ts'
 import { BatchProgress } from '../shared/batch/progress.ts'
 import { parseCount } from '../shared/batch/parse-count.ts'
 import { exitCodeOf } from '../shared/batch/stop-signals.ts'
@@ -50,6 +50,7 @@ export async function regradeClass(
 ): Promise<void> {
   const { folder: out, state, stored, stop, close } = lockGradedClass(context, request.folder, 'regrade a copy')
   try {
+    requireColumns(stored)
     const { settings } = stored
     const { manifest, task } = findTask(request, settings)
     const keyFile = request.key ?? findDeclaredKey(settings)

@@ -5,7 +5,7 @@ import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
 import { maxPoints } from '../grading/lab/manifest.ts'
 import { parseDecimal } from './class-file/values.ts'
-import { editClass, findStudent } from './edit-class.ts'
+import { editClass, findStudent, requireColumns } from './edit-class.ts'
 import { onScale } from './grades/student-grade.ts'
 import { applyManualEdit } from './history/manual-edits.ts'
 import { writeOutputs } from './write-outputs.ts'
@@ -29,6 +29,7 @@ const reasonHint = 'Add --why to your command, as in --why "demonstrated in pers
 export function setManualGrade(context: Context, request: SetGradeRequest, now = Date.now()): void {
   const output = context.out
   editClass(context, request.out, ({ folder, state, stored }) => {
+    requireColumns(stored)
     const { settings, history } = stored
     const target = findTarget(request.lab, stored)
     const { lab } = target

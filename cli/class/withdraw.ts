@@ -3,7 +3,7 @@ import { UsageError } from '../shared/failure.ts'
 import { formatNumber } from '../shared/format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
-import { editClass, findStudent } from './edit-class.ts'
+import { editClass, findStudent, requireColumns } from './edit-class.ts'
 import { discardOralSheets } from './exam/oral-exams.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { findOwnership, indexSubmissions } from './grades/ownership.ts'
@@ -49,6 +49,7 @@ interface Withdrawal {
 export function withdraw(context: Context, request: WithdrawRequest): void {
   const { out } = context
   editClass(context, request.out, ({ folder, state, stored }) => {
+    requireColumns(stored)
     const selection = selectWork(request, stored)
     const { remaining, hash, summary, nextStep } =
       request.upload === undefined

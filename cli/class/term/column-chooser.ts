@@ -120,13 +120,12 @@ export class ColumnChooser {
     return (isOurs || !isUsed) && this.#labsIn(only, grades).length === 0 ? only : undefined
   }
 
-  /** Another current lab's column stays in the list, so that we ask instead of passing it over. */
+  /** Another lab's column stays in the list, so that we ask about sharing it instead of passing it over. */
   #listFree(owner: Owner): string[] {
     const { sheet } = owner
     if (isWorksheet(sheet)) return headersOf(sheet)
-    const labs = this.#owners.flatMap(({ grades }) => grades.filter((grade) => this.#isLab(grade)))
     const held = this.#history.written
-      .filter((record) => !record.labs.some((grade) => labs.includes(grade)))
+      .filter(({ labs }) => !labs.some((grade) => this.#isLab(grade)))
       .flatMap(({ column }) => findSame(sheet, column))
     const taken = [...held, ...this.#listChosenByOthers(owner)]
     return headersOf(sheet).filter((header) => !taken.includes(header))

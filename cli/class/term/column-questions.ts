@@ -37,8 +37,8 @@ export function askAboutColumns(all: readonly ColumnQuestion[], term: StoredTerm
     `To choose, check the headers and add ${lines.length > 1 ? 'one of these' : 'this'}, merged with any columns that you have already chosen:`,
     ...lines,
     has('shared') && 'Each assignment needs its own column, and the import creates one if you choose none.',
-    has('unclear') &&
-      "You can also name any other header. If there's no column yet, create it on the platform, and export again.",
+    (has('unclear') || has('gone')) &&
+      "You can also name any other header. If there's no such column, create it on the platform, and export again.",
   ]
   return inputRequiredError([...new Set(questions.map(describe))].join('\n'), fixes.filter(Boolean).join('\n'))
 }

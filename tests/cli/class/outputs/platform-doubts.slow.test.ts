@@ -1,5 +1,6 @@
 /** Each class has 20 of 20 for a talk, so its term grade is the mean of 100 and the lab. Only Ann has work, worth 10. */
 import { expect, it } from 'vitest'
+import { ClassState } from '../../../../cli/class/history/state.ts'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { gossipWith } from '../../support/graded-class.ts'
@@ -117,4 +118,15 @@ it('warns that a letter column without points hides edits', async () => {
   expect((await grade(runs, ',,0.00')).review[1]).toBe(
     'The column is worth 0 points, so every letter is exported as 0: ann has "0.00".',
   )
+})
+
+it("refuses a manual grade while an earlier release's class has a column in question", async () => {
+  const runs = createClass()
+  await grade(runs)
+  const state = ClassState.open(runs.path('grades/class.sqlite'))
+  const stored = JSON.stringify(state.read()).replaceAll('Lab 4 (2)', 'Gossip (2)')
+  const term = JSON.parse(stored, (key, value) => (key === 'targets' ? undefined : key === 'exported' ? [] : value))
+  state.storeRecords(term)
+  state.close()
+  await expect(runs.set('bob', '50')).rejects.toThrow(`the column for 03-gossip is "Lab 3 (1)" or "Gossip (2)".`)
 })
