@@ -26,7 +26,7 @@ export class UploadOwners {
   /** Gives an upload the owners of its submission's newest version. */
   update(work: LabSubmission): LabSubmission {
     const { submission: name, owners = [], candidates = [], returnTo } = this.#newest.get(work.submission) ?? work
-    // If we had to ask about an upload's only candidate, its name alone is no answer.
+    // If we had to ask about an upload's only candidate, its name alone doesn't settle the question.
     const isUnanswered = candidates.length === 1 && this.#byName.owners.get(name)?.includes(candidates[0]!) === true
     const isOpen = (owners.length === 0 && !isUnanswered) || this.#byName.files.has(name)
     const named = isOpen ? this.#roster.filter(({ id }) => this.#byName.owners.get(name)?.includes(id)) : []

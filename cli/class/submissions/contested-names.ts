@@ -13,8 +13,11 @@ const onRoster = ''
 const fullName = /^\p{Lu}[\p{L}\p{M}'’.-]*(?:,? \p{Lu}[\p{L}\p{M}'’.-]*)+$/u
 
 /** What people add to the name of a second upload, as in `Ann Ash Final`. */
-const versionWord =
-  /^(?:final|late|latest|new|old|copy|backup|draft|first|second|again|version|attempt|lab|week|homework|assignment|(?:re)?sub|fix|correct|revis|updat)(?:e|ed|ion|mission|mit|mitted)?$/
+const versionWords = [
+  ...['final', 'late', 'latest', 'new', 'old', 'copy', 'backup', 'draft', 'first', 'second', 'again', 'version'],
+  ...['attempt', 'submission', 'resubmission', 'resubmit', 'resubmitted', 'fix', 'fixed', 'correction', 'corrected'],
+  ...['revision', 'revised', 'update', 'updated', 'lab', 'week', 'homework', 'assignment'],
+]
 
 /**
  * Makes a match by a similar name uncertain if the student also has a submission under another name, because one
@@ -44,10 +47,8 @@ function spellingOf({ identifiers, person, number }: Owner, student: Student): s
   const texts = [...identifiers.flat(), ...(person === undefined ? [] : [person])]
   const isKnown = [student, ...formerRows(student)].some((row) => texts.some((text) => hasName(row, text)))
   if (isKnown || (number !== undefined && number === student.number)) return onRoster
-  const topics = readManifests().flatMap(({ id }) => nameWords(id))
-  const ownWords = nameWords(student.name)
-  const isLabel = (word: string): boolean =>
-    !ownWords.includes(word) && (versionWord.test(word) || topics.includes(word))
+  const labels = [...versionWords, ...readManifests().flatMap(({ id }) => nameWords(id))]
+  const isLabel = (word: string): boolean => labels.includes(word) && !nameWords(student.name).includes(word)
   const name = person ?? texts.find((text) => fullName.test(text) && !nameWords(text).some(isLabel))
   return name === undefined ? undefined : nameKey(name)
 }

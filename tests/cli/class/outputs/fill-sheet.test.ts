@@ -96,7 +96,7 @@ it.each([
 
 it('a column shared by two labs is filled only if at least one lab has work and both labs have a grade', () => {
   const marks = [{ name: 'Gossip and partitions', max: 0 }]
-  const sheet = withTargets(sheetOf('canvas', [''], { marks }), '03-gossip', '04-partitions')
+  const sheet = withTargets(sheetOf('canvas', [''], { marks, targets: [] }), '03-gossip', '04-partitions')
   const filled = (score: number | null) =>
     fillSheet(sheet, ann({ parts: [partOf('03-gossip', 50), partOf('04-partitions', score, false)] }))
   expect(filled(0)).toMatch(/Points Possible",200\r\n.*,50\r\n$/)
