@@ -176,7 +176,8 @@ function findGradeColumn(
 function rejectSplitGrade({ header, rows }: Table, cells: readonly string[], gradeColumn: number): void {
   const isNumber = (cell: string): boolean => /^\d[\d.,/% ]*$/.test(cell)
   const hasText = (column: number): boolean =>
-    commentHeader.test(normalizeHeader(header[column]!)) || rows.some(({ cells: row }) => /^\D+$/.test(row[column]!))
+    commentHeader.test(normalizeHeader(header[column]!)) ||
+    rows.some(({ cells: row }) => /^\D+$/.test(row[column]!) && !isBlank(row[column]!))
   const [whole = '', fraction = ''] = cells.slice(gradeColumn)
   if (!/^\d+$/.test(whole) || !isNumber(fraction) || fraction.includes('.')) return
   if (!cells.some((cell, column) => column > gradeColumn && isNumber(cell) && hasText(column))) return

@@ -71,7 +71,7 @@ describe('a list of grades files', () => {
     await expect(runs.gradeFile(classFile())).rejects.toThrow('the grade could be 17 or "17,5"')
   })
 
-  it.each(['id,grade,comment\nbob,17,Good,', 'id;grade;comment\nbob;17;5;', 'id,grade,max\nbob,17,20,\nann,,,'])(
+  it.each(['id,grade,comment\nbob,17,Good,', 'id;grade;comment\nbob;17;5;', 'id,grade,max\nbob,17,20,\nann,,-,'])(
     'accepts the trailing separator in %j',
     async (text) => {
       const runs = createClass({ '2.csv': text })
