@@ -9,7 +9,7 @@ import type { GradeCell } from '../history/platform-grades.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { isLocked } from '../roster/moodle-worksheet.ts'
 import { letterGradeName } from '../roster/named-columns.ts'
-import { normalizeGrade, roundsTo } from '../roster/read-cell.ts'
+import { normalizeGrade, roundsTo, showsSubmission } from '../roster/read-cell.ts'
 import { displayName, type Student } from '../roster/student.ts'
 
 const doubts = {
@@ -22,6 +22,10 @@ const doubts = {
     problem: "These entries don't count",
     advice:
       'Your files give another grade, give none yet, or excuse the student. To count an entry, update your files, or use "class set". Otherwise, clear it.',
+  },
+  undownloaded: {
+    problem: 'The platform has a submission, but Peerlab has no work, which counts as 0',
+    advice: 'If they submitted after you made the download, download the submissions again.',
   },
   rounded: {
     problem: 'These entries count as your edits, but may be earlier grades that the platform rounded',
@@ -68,6 +72,7 @@ export function findDoubt(
   if (isOverridden) return mayBeRounded && !roundsTo(grade!, entry) ? 'rounded' : undefined
   if (grade !== undefined || parts.every(({ entered }) => entered !== undefined)) return undefined
   const score = totalPoints(parts.map((part) => part.score))
+  if (score === 0 && meaning === 'empty' && showsSubmission(entry)) return 'undownloaded'
   if (meaning === 'excusal') return score === null ? undefined : 'unused'
   return meaning === 'number' && !(isZero && score === 0) ? 'unused' : undefined
 }

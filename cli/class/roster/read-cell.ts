@@ -36,6 +36,11 @@ export function normalizeGrade(grade: number | string | undefined): string {
   return decimal.test(text) ? String(Number(text.replace(',', '.'))) : text
 }
 
+/** Whether Blackboard says that the student has submitted something, rather than only saved a draft. */
+export function showsSubmission(entry: string): boolean {
+  return /^needs grading/i.test(entry)
+}
+
 /** Whether a platform that shows only as many decimal places as this entry has would show the value that way. */
 export function roundsTo(value: number | string, entry: string): boolean {
   const scale = 10 ** (/[.,](\d+)/.exec(entry)?.[1]?.length ?? 0)

@@ -85,6 +85,13 @@ it.each([
   expect(review.slice(0, 2)).toEqual([column, `These entries don't count: bob has "${entry}".`])
 })
 
+it('lists a submission that the download lacks, but not a draft', async () => {
+  const { review } = await grade(createClass(), 'Needs Grading', 'Needs Grading', 'In Progress')
+  expect(review[1]).toBe(
+    'The platform has a submission, but Peerlab has no work, which counts as 0: bob has "Needs Grading".',
+  )
+})
+
 it('lists a 0 during an extension, because the platform may have entered it', async () => {
   const { review } = await grade(createClass('extensions: { bob: 2027-06-01, cem: 2027-06-01 }'), '', '0', '85')
   expect(review).toEqual([
