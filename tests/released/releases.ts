@@ -26,6 +26,7 @@ export const releases = [
   'cc5185a',
   '3c39792',
   '0597dec',
+  '5800c6a',
 ]
 
 /** The contents of a lab's files, by name. */
