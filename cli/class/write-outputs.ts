@@ -1,6 +1,7 @@
 import { join, sep } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { keepLegacyExams } from '../compat/legacy-exams.ts'
+import { formatNames } from '../shared/format-names.ts'
 import type { ClassSettings } from './grades/class-settings.ts'
 import type { RetimedLab } from './history/edit-times.ts'
 import { gradeChanges, newlyGraded, scoresOf } from './history/grade-changes.ts'
@@ -48,16 +49,17 @@ export function writeOutputs(
   const { history } = stored
   const previous = new Map(history.students)
   const report = reportFinder(stored, state)
-  const unedited = new PlatformExport(previous, () => listUploaded(stored))
+  const unedited = new PlatformExport(previous, { replaceLabs: () => listUploaded(stored) })
   exportGrades(stored, report, unedited)
-  const platform = new PlatformExport(previous, replaceLabs, unedited)
+  const platform = new PlatformExport(previous, { replaceLabs, unedited, zone: stored.settings.timeZone })
   const final = finalGrades(stored, report, platform)
   const legacyNotes = keepLegacyExams(out)
   const directory = new OwnedFiles(out, history.fileHashes)
   const files = new Map([...renderReports(out, stored, final), ...platform.files])
   const inputs = [...files.keys()].filter((path) => directory.isForeign(path) && mayBeInput(path, stored.settings))
   for (const path of inputs) files.delete(path)
-  for (const [path, page] of renderSummaryAndExams(out, stored, final, [...files.keys()])) files.set(path, page)
+  const linked = [...files.keys()].filter((path) => !platform.emptyFiles.includes(path))
+  for (const [path, page] of renderSummaryAndExams(out, stored, final, linked)) files.set(path, page)
 
   // Removing comes first, because "Talk" and "talk" are the same directory on some file systems.
   for (const path of history.written) if (!files.has(path)) directory.remove(path)
@@ -83,7 +85,10 @@ export function writeOutputs(
   const inputNotes = inputs.map(
     (path) => `Didn't write ${path}, because your own file is there. Move it, update the class file, and grade again.`,
   )
-  const notes = [...changes, ...columnNotes, ...platform.notes, ...legacyNotes, ...inputNotes, ...directory.notes]
+  const { emptyFiles } = platform
+  const emptyNotes = emptyFiles.length === 0 ? [] : [`Nothing to import in ${formatNames(emptyFiles, Infinity)}.`]
+  const platformNotes = [...columnNotes, ...platform.notes, ...emptyNotes]
+  const notes = [...changes, ...platformNotes, ...legacyNotes, ...inputNotes, ...directory.notes]
   const isUnchanged = isDeepStrictEqual(directory.hashes, history.fileHashes)
   return { ...final, notes, isUnchanged, hasImportFiles: platform.files.size > 0 }
 }

@@ -58,6 +58,16 @@ export interface ExportedGrades {
   readonly values: readonly string[]
   /** Set if the last run had no grade for the cell. */
   readonly isWithheld?: true
+  /** Only a worksheet's cell has this. Absent in earlier releases. */
+  readonly offered?: OfferedRows
+}
+
+/** The rows that we've written for a student since their row in Moodle's worksheet last changed. */
+export interface OfferedRows {
+  /** Identifies that state of the worksheet's row. */
+  readonly shown: string
+  /** Each distinct grade, with its remark. */
+  readonly versions: readonly string[]
 }
 
 export interface StudentRecord {

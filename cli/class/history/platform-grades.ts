@@ -134,17 +134,23 @@ export function describeOverride(entry: string, grade: GradeCell['grade']): stri
  * Our remarks go in brackets after the instructor's comment, so that the next run can replace them and keep the
  * comment.
  */
-export function feedbackComment(
-  sheet: ImportSheet,
-  studentGrade: StudentGrade,
+export function feedbackComment(sheet: ImportSheet, studentGrade: StudentGrade, exports?: ExportRecord): string {
+  // The worksheet has decoded the comment, but Moodle reads it back as HTML, in which "<" would hide what follows.
+  const escaped = readComment(sheet, studentGrade, exports).instructorText.replaceAll('<', '&lt;')
+  return [escaped, remarksOf(studentGrade)].filter((text) => text !== '').join(' ')
+}
+
+/** Splits a student's comment on the platform into the instructor's text and our remarks. */
+export function readComment(
+  { comments, entries }: ImportSheet,
+  { student }: StudentGrade,
   exports: ExportRecord = noExports,
-): string {
-  const before = commentIn(sheet, studentGrade)
-  const cells = gradeCells(sheet, studentGrade, exports)
-  // Our remarks explain the grade that we computed, so they'd be misleading next to a different grade.
-  if (cells.every(({ grade }) => grade === undefined) || cells.some(({ isOverridden }) => isOverridden)) return before
-  const instructorText = before.replace(ourComment, (text) => (isOurs(text, exports) ? '' : text))
-  return [instructorText, remarksOf(studentGrade)].filter((text) => text !== '').join(' ')
+): { instructorText: string; ourText: string } {
+  const comment = comments === undefined ? '' : (entries?.find(([id]) => id === student.id)?.[1].at(-1) ?? '')
+  return {
+    instructorText: comment.replace(ourComment, (text) => (isOurs(text, exports) ? '' : text)),
+    ourText: (comment.match(ourComment) ?? []).filter((text) => isOurs(text, exports)).join(''),
+  }
 }
 
 /** Adds the values that we're about to export for a student to the record of earlier exports. */
@@ -159,13 +165,16 @@ export function recordExport(
     const possible = stillPossible(cell, known)
     return isWritten && possible.at(-1) !== normalizeGrade(grade) ? [...possible, normalizeGrade(grade)] : possible
   })
-  const replaced = (commentIn(sheet, studentGrade).match(ourComment) ?? []).filter((text) => isOurs(text, before))
+  const replaced = readComment(sheet, studentGrade, before).ourText.match(ourComment) ?? []
   const comments = [...replaced, remarksOf(studentGrade)].filter((text) => text !== '').map(fingerprintOf)
   return { exported, comments: [...new Set([...before.comments, ...comments])] }
 }
 
 /** Returns those of the values that we've exported to a cell that a later export could still show. */
-function stillPossible({ entry, meaning, isOverridden }: GradeCell, known: readonly string[]): readonly string[] {
+export function stillPossible(
+  { entry, meaning, isOverridden }: GradeCell,
+  known: readonly string[],
+): readonly string[] {
   // Once the platform shows a grade that we exported, any change back to an older grade must have been made by the
   // instructor.
   if (meaning === 'ours') return known.slice(known.indexOf(normalizeGrade(entry)))
@@ -292,12 +301,8 @@ function formatGrade(grade: number | string): string {
   return typeof grade === 'number' ? formatNumber(grade) : grade
 }
 
-function commentIn({ comments, entries }: ImportSheet, { student }: StudentGrade): string {
-  return comments === undefined ? '' : (entries?.find(([id]) => id === student.id)?.[1].at(-1) ?? '')
-}
-
 /** Moodle treats comments as HTML. */
-function remarksOf({ remarks }: StudentGrade): string {
+export function remarksOf({ remarks }: StudentGrade): string {
   const text = escapeMarkup(remarks.join('; ').replaceAll('[', '(').replaceAll(']', ')'))
   return text === '' ? '' : `[Peerlab: ${text}]`
 }

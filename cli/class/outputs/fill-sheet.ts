@@ -2,9 +2,11 @@ import { csvCell, type CsvValue } from '../../shared/csv-cells.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
+import { convertLastModified, isForGroups, lastModifiedColumn } from '../roster/moodle-worksheet.ts'
 import { formatOf, warnIfIgnored } from '../roster/platform-sheets.ts'
 import { feedbackComment, gradeCells, sumMaxima, type ExportRecord } from '../history/platform-grades.ts'
 import { asFlag, type SpellOption } from '../spell-option.ts'
+import { omitsComments, planRow } from './import-row.ts'
 
 /** Text from the instructor or the platform, which we write back verbatim. */
 interface VerbatimCell {
@@ -13,34 +15,37 @@ interface VerbatimCell {
 
 type Cell = CsvValue | VerbatimCell
 
-/**
- * Returns the CSV file for the platform to import. Every cell that we don't write keeps the value that it had.
- *
- * @param exports what earlier runs wrote, keyed by student ID
- * @param original the sheet as the platform exported it, if `sheet` has our interpretation of its entries
- */
+interface FillOptions {
+  /** What earlier runs wrote, keyed by student ID. Default: nothing. */
+  readonly records?: ReadonlyMap<string, ExportRecord>
+  /** The IANA time zone of the sheet's times. Default: unknown. */
+  readonly zone?: string | undefined
+}
+
+/** Returns the CSV file to import, with only the rows in which we write something. Their other cells keep their values. */
 export function fillSheet(
   sheet: ImportSheet,
   grades: readonly StudentGrade[],
-  exports?: ReadonlyMap<string, ExportRecord>,
-  original = sheet,
+  { records, zone }: FillOptions = {},
 ): string {
-  const { header, comments } = sheet
+  const { header } = sheet
   const { lastColumn, maxPointsLabel, quotesEveryCell = false } = formatOf(sheet)
   const targets = gradeTargets(sheet, grades[0]?.parts.map(({ lab }) => lab) ?? [])
   const cells = new Map(sheet.rows)
-  const rows = grades.flatMap((studentGrade): Cell[][] => {
-    const studentCells = cells.get(studentGrade.student.id)
-    const exported = exports?.get(studentGrade.student.id)
+  const plans = grades.map((grade) => planRow(sheet, grade, records?.get(grade.student.id)))
+  const needed = grades.filter((_, i) => plans[i]!.isNeeded)
+  const comments = omitsComments(plans) ? undefined : sheet.comments
+  const modifiedColumn = lastModifiedColumn(sheet)
+  const convertCell = (cell: string, column: number): string =>
+    column === modifiedColumn ? convertLastModified(cell, zone).text : cell
+  const rows = needed.map((studentGrade): Cell[] => {
+    const { id } = studentGrade.student
+    const studentCells = cells.get(id)!.map(convertCell)
+    const exported = records?.get(id)
     const ownGrades = gradeCells(sheet, studentGrade, exported)
-    // Earlier releases didn't store the sheet's entries, so the only way to preserve a student's entry is to omit the
-    // row.
-    if (studentCells === undefined || (sheet.entries === undefined && !ownGrades.some(({ isWritten }) => isWritten)))
-      return []
-    const kept = gradeCells(original, studentGrade).map(({ entry }) => ({ kept: entry }))
-    const filled = ownGrades.map(({ grade, isWritten }, i): Cell => (isWritten ? grade : kept[i]))
+    const filled = ownGrades.map(({ grade, entry, isWritten }): Cell => (isWritten ? grade : { kept: entry }))
     const comment = comments === undefined ? [] : [{ kept: feedbackComment(sheet, studentGrade, exported) }]
-    return [[...studentCells, ...filled, ...comment, ...(lastColumn ? [lastColumn.value] : [])]]
+    return [...studentCells, ...filled, ...comment, ...(lastColumn ? [lastColumn.value] : [])]
   })
   const columns = targets.map(({ column }) => ({ kept: column.name }))
   const last = [...(comments === undefined ? [] : [{ kept: comments }]), ...(lastColumn ? [lastColumn.name] : [])]
@@ -72,6 +77,9 @@ export function describeGradeColumns(
   return [
     `gradebook-${platform}.csv will have ${destinations.join('; ')}.`,
     ...targets.flatMap(({ column }) => warnIfIgnored(sheet, column.name)),
+    ...(isForGroups(sheet)
+      ? ["Don't upload reports.zip to this group assignment, because Moodle can't give each member their own."]
+      : []),
     ...(canChoose
       ? [`To use an existing column instead, add an option such as ${spell('columns', { [labs[0]!]: example.name })}.`]
       : []),

@@ -22,6 +22,8 @@ import type { ScoredOutcome } from '../term/scored-assignment.ts'
 import { gradeTermAsOne, type GradedScores } from '../term/scored-grades.ts'
 import type { TermResults } from '../term/term-results.ts'
 import { fillSheet } from './fill-sheet.ts'
+import { describeImport } from './import-notes.ts'
+import { planRow, type RowPlan } from './import-row.ts'
 import { findDoubt, type PlatformDoubt } from './platform-doubts.ts'
 
 /** Returns the labs in which we may overwrite a student's grade on the platform, even if we didn't write that grade. */
@@ -36,10 +38,19 @@ interface ImportFile {
   readonly stem?: string
   /** Ends the note about the grades that we keep. Default: how to replace one. */
   readonly advice?: string
-  /** See {@link fillSheet}. */
+  /** The sheet as the platform exported it, if the one to fill in has our interpretation of its entries. */
   readonly original?: ImportSheet
   /** Set if an entry only counts in a cell that we've written to. */
   readonly needsRecord?: true
+}
+
+interface ExportOptions {
+  /** Default: none. */
+  readonly replaceLabs?: ReplaceLabs | undefined
+  /** The same export with every edit replaced, in which late days and term grades can differ. */
+  readonly unedited?: PlatformExport
+  /** The class's IANA time zone. Default: unknown. */
+  readonly zone?: string | undefined
 }
 
 /** Fills in the platform's gradebooks, and keeps track of the cells that we've written. */
@@ -48,6 +59,8 @@ export class PlatformExport {
   readonly files = new Map<string, string>()
   /** Lines that list the platform's grades that an import will change, and those that we keep. */
   readonly notes: string[] = []
+  /** The paths of the files that have no student's row. */
+  readonly emptyFiles: string[] = []
   readonly doubts: PlatformDoubt[] = []
   /** The grades behind each file, by its title. */
   readonly grades = new Map<string | undefined, readonly UploadedGrade[]>()
@@ -56,9 +69,10 @@ export class PlatformExport {
   readonly #records: Map<string, ExportRecord>
   readonly #replaceLabs: ReplaceLabs
   readonly #unedited: PlatformExport
+  readonly #zone: string | undefined
 
-  /** @param unedited the same export with every edit replaced, in which late days and term grades can differ */
-  constructor(records: ReadonlyMap<string, ExportRecord>, replaceLabs?: ReplaceLabs, unedited?: PlatformExport) {
+  constructor(records: ReadonlyMap<string, ExportRecord>, { replaceLabs, unedited, zone }: ExportOptions = {}) {
+    this.#zone = zone
     this.#unedited = unedited ?? this
     this.#earlier = records
     this.#records = new Map(records)
@@ -157,6 +171,7 @@ export class PlatformExport {
   #write(sheet: ImportSheet, grades: readonly UploadedGrade[], options: ImportFile): Map<string, ExportRecord> {
     const { directory, title, needsRecord, stem = 'gradebook', advice = 'To replace one, use "class set".' } = options
     const records = new Map<string, ExportRecord>()
+    const rows: RowPlan[] = []
     for (const grade of grades) {
       const { id } = grade.student
       const others = this.record(id).exported.filter((each) => !isAbout(each, grade))
@@ -164,18 +179,24 @@ export class PlatformExport {
       const { exported, comments } = recordExport(sheet, grade, record)
       // Where it doesn't make an entry count, a record without values still remembers the column.
       const own = exported.filter(({ values }) => !needsRecord || values.length > 0 || record.exported.length > 0)
-      this.#records.set(id, { comments, exported: [...others, ...own] })
+      const row = planRow(sheet, grade, record)
+      const { offered } = row
+      const updated = offered === undefined ? own : own.map((each) => ({ ...each, offered }))
+      this.#records.set(id, { comments, exported: [...others, ...updated] })
       records.set(id, record)
+      rows.push(row)
       this.#review(options.original ?? sheet, grade, record, options)
     }
     const file = `${stem}-${sheet.platform}.csv`
-    const text = fillSheet(sheet, grades, records, options.original)
-    this.files.set(directory === undefined ? file : `${directory}/${file}`, text)
+    const path = directory === undefined ? file : `${directory}/${file}`
+    this.files.set(path, fillSheet(sheet, grades, { records, zone: this.#zone }))
+    if (!rows.some(({ isNeeded }) => isNeeded)) this.emptyFiles.push(path)
     this.grades.set(title, grades)
     const unedited = this.#unedited.grades.get(title) ?? grades
     const changes = [
       ...platformChanges(sheet, grades, records, { file, advice, unedited }),
       ...leftoverGrades(sheet, grades, records),
+      ...describeImport(sheet, rows, this.#zone),
     ]
     if (title !== undefined && changes.length > 0) this.notes.push(`${title}:`)
     this.notes.push(...changes)

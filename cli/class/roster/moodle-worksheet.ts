@@ -1,9 +1,10 @@
-import { detectFormat } from './platform-sheets.ts'
+import { detectFormat, findColumn, formatOf, isWorksheet } from './platform-sheets.ts'
 import { headersFor, normalizeHeader } from './column-names.ts'
 import type { ImportSheet } from './import-sheet.ts'
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table } from './read-table.ts'
 import type { Student } from './student.ts'
+import { hasOffset, interpretDate } from './timestamps.ts'
 
 /** The zero-based indexes of the columns in Moodle's grading worksheet that affect deadlines. */
 export interface Worksheet {
@@ -102,6 +103,14 @@ export function worksheetOf({ header, rows }: Table): Worksheet | undefined {
   return { status, due: named('dueHeader'), end }
 }
 
+/** Recognizes Moodle's Grades > Export by its last column, which in any language has the download's Unix time. */
+export function isGradebookExport({ header, rows }: Table): boolean {
+  const column = findColumn(header, 'last downloaded from this course')
+  const lastCells = new Set(rows.map(({ cells }) => cells[header.length - 1]!))
+  const hasGrades = header.some((name) => /\(.+\)$/.test(name))
+  return column >= 0 || (hasGrades && lastCells.size === 1 && /^[12]\d{9}$/.test([...lastCells][0]!))
+}
+
 function splitStatus(status: string): string[] {
   return normalize(status).split(/ \p{Pd} /u)
 }
@@ -114,6 +123,11 @@ function hasDatedNote(cell: string): boolean {
 /** Parses the first part of a status cell, such as "Submitted for grading - 2 hours late". */
 export function statusIn(cell: string): Student['status'] {
   return statuses.get(normalizeHeader(splitStatus(cell)[0]!))
+}
+
+/** Whether a submission's status has a note such as "2 hours late", which is the only other one with a number. */
+export function hasLateNote(cell: string): boolean {
+  return splitStatus(cell).some((part, i) => i > 0 && /\p{Nd}/u.test(part) && !isExtension(part, i))
 }
 
 /** Whether we recognize the first part of a status cell. */
@@ -155,11 +169,52 @@ const noNames = ['No', 'Nein', 'Non', 'Nee', 'Não', 'Nej', 'Nu', 'Нет', 'Hay
  * Whether a student's "Grade can be changed" cell says no, as it does after an override in Moodle's gradebook. In any
  * language, that column follows the maximum grade, or the marking workflow's state after it (`gradingtable.php`).
  */
-export function isLocked({ platform, header, rows }: ImportSheet, student: string): boolean {
-  if (platform !== 'moodle') return false
-  const names = header.map(normalizeHeader)
+export function isLocked(sheet: ImportSheet, student: string): boolean {
+  if (!isWorksheet(sheet)) return false
+  const names = sheet.header.map(normalizeHeader)
   const max = names.findIndex((name) => headersFor('most').includes(name))
   const columns = [names.indexOf('grade can be changed'), ...(max < 0 ? [] : [max + 1, max + 2])]
-  const cells = rows.find(([id]) => id === student)?.[1] ?? []
-  return columns.some((column) => noNames.includes(cells[column] ?? ''))
+  return columns.some((column) => noNames.includes(cellOf(sheet, student, column)))
+}
+
+/** Whether students submit in groups. Moodle then adds a "Group" column, before any that the instructor has appended. */
+export function isForGroups(sheet: ImportSheet): boolean {
+  const column = findColumn(sheet.header, ...headersFor('group'))
+  return column >= 0 && column < lastModifiedColumn(sheet)
+}
+
+/** Returns a text such as "Participant 7", or nothing if the student has no row. No two assignments share one. */
+export function identifierOf(sheet: ImportSheet, student: string): string {
+  return cellOf(sheet, student, formatOf(sheet).findIdColumn?.(sheet.header) ?? -1)
+}
+
+/** Returns a student's "Last modified (grade)" cell. */
+export function lastModifiedOf(sheet: ImportSheet, student: string): string {
+  return cellOf(sheet, student, lastModifiedColumn(sheet))
+}
+
+/** Returns -1 for any other platform's sheet. */
+export function lastModifiedColumn(sheet: ImportSheet): number {
+  return isWorksheet(sheet) ? findColumn(sheet.header, ...headersFor('graded')) : -1
+}
+
+/**
+ * Converts a "Last modified (grade)" cell to ISO 8601. Moodle writes it in the user's language and time zone, but reads
+ * it with `strtotime`, in English and in the server's zone, and skips the row if its own grade is newer.
+ *
+ * @param zone the class's IANA time zone. Without one, the result has no offset, so Moodle assumes the server's.
+ * @returns `isExact` is false if Moodle may still skip the row
+ */
+export function convertLastModified(cell: string, zone: string | undefined): { text: string; isExact: boolean } {
+  const time = interpretDate(cell, { zone })
+  // In the hour that the clocks repeat, the later reading could overwrite a newer edit.
+  const at = typeof time === 'number' ? time : time.candidates?.[0]
+  if (at === undefined) return { text: cell, isExact: cell === '' }
+  const hasZone = zone !== undefined || hasOffset(cell)
+  const text = new Date(at).toISOString().replace(/\.\d+Z$/, hasZone ? '+00:00' : '')
+  return { text, isExact: hasZone && at === time }
+}
+
+function cellOf({ rows }: ImportSheet, student: string, column: number): string {
+  return rows.find(([id]) => id === student)?.[1][column] ?? ''
 }

@@ -35,7 +35,7 @@ interface PlatformSheet {
   feedbackDir?(student: Student): string | undefined
 }
 
-const findColumn = (header: readonly string[], ...names: readonly string[]): number =>
+export const findColumn = (header: readonly string[], ...names: readonly string[]): number =>
   header.findIndex((name) => names.includes(normalizeHeader(name)))
 const isGrade = (name: string): boolean => headersFor('grade').includes(normalizeHeader(name))
 const isComment = (name: string): boolean => headersFor('comments').includes(normalizeHeader(name))

@@ -128,7 +128,7 @@ Participant 53,Cem Cedar,${withoutWork},,-,-
     const running = await graded(files, sheet, rules)
     expect(running.scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': null, 'Cem Cedar': null })
     expect(running.remarks['Cem Cedar']).toBe('no grade yet: the deadline is 2026-12-04 18:00 UTC')
-    expect(running.sheet).toMatch(/Bob Birch.*,\r\n/)
+    expect(running.sheet).not.toContain('Bob Birch')
     const over = await graded(files, sheet, { ...rules, now: Date.UTC(2026, 11, 5) })
     expect(over.scores).toEqual({ 'Ann Ash': 25, 'Bob Birch': 25, 'Cem Cedar': 0 })
   })

@@ -45,7 +45,7 @@ describe('the files to import', () => {
     [
       'blackboard',
       'Username,Availability,Talk [Total Pts: 10 Score] |7\nann,Yes,\nbob,Yes,',
-      ['"ann","9"\r\n"bob",""', '"ann","90"', '"ann","A"'],
+      ['"ann","9"', '"ann","90"', '"ann","A"'],
     ],
   ])('have the scaled grade, the term grade, and the letter on %s', async (platform, roster, expected) => {
     const runs = createClass(roster)
@@ -58,8 +58,8 @@ describe('the files to import', () => {
     const runs = createClass('id,name,email\nann,Ann,ann@example.org\nbob,Bob,bob@example.org')
     writeFiles(runs.path(''), { 'talk.csv': worksheet(31), 'term.csv': worksheet(41) })
     await runs.gradeFile(`termRoster: term.csv\n${withLetters.replace('outOf', 'roster: talk.csv, outOf')}`)
-    expect(runs.column('talk/gradebook-moodle.csv', 'Grade')).toEqual(['9', ''])
-    expect(runs.column('gradebook-moodle.csv', 'Feedback comments')).toEqual(['[Peerlab: letter grade A]', ''])
+    expect(runs.column('talk/gradebook-moodle.csv', 'Grade')).toEqual(['9'])
+    expect(runs.column('gradebook-moodle.csv', 'Feedback comments')).toEqual(['[Peerlab: letter grade A]'])
     expect(Object.keys(unzip(runs, 'talk/reports.zip'))).toContain('Ann_31_assignsubmission_file_/report.html')
     expect(Object.keys(unzip(runs, 'reports.zip'))).toContain('Ann_41_assignsubmission_file_/report.html')
   })
@@ -69,8 +69,8 @@ describe('the files to import', () => {
     const file = talkOnly.replace('talk:', 'Short talk:')
     expect((await runs.gradeFile(file)).output).toContain('The import creates "Peerlab Short talk"')
     await runs.gradeFile(`columns: { grade: Total (3), Short talk: Speech (2) }\n${file}`)
-    expect(runs.column('Short talk/gradebook-canvas.csv', 'Speech (2)')).toEqual(['40', '36', ''])
-    expect(runs.column('gradebook-canvas.csv', 'Total (3)')).toEqual(['50', '45', ''])
+    expect(runs.column('Short talk/gradebook-canvas.csv', 'Speech (2)')).toEqual(['40', '36'])
+    expect(runs.column('gradebook-canvas.csv', 'Total (3)')).toEqual(['50', '45'])
   })
 
   it('come with a warning for each column that Canvas would ignore', async () => {
@@ -100,9 +100,9 @@ describe('a grade on the platform', () => {
     await runs.gradeFile(talkOnly)
     expect((await runs.gradeFile()).output).toContain(`These entries don't count: Ann (ann) has "15".`)
     expect(runs.byId('grade')).toEqual({ ann: '90', bob: '' })
-    expect(runs.column('talk/gradebook-canvas.csv', 'talk (101)')).toEqual(['20', '15', ''])
+    expect(runs.column('talk/gradebook-canvas.csv', 'talk (101)')).toEqual(['20'])
     await runs.gradeFile(talkOnly, { replaceGrades: true })
-    expect(runs.column('talk/gradebook-canvas.csv', 'talk (101)')).toEqual(['20', '18', ''])
+    expect(runs.column('talk/gradebook-canvas.csv', 'talk (101)')).toEqual(['20', '18'])
   })
 })
 

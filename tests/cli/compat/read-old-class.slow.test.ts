@@ -145,6 +145,6 @@ Cem,cem,A,A`
   })
   writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,5\nbob,5\ncem,5' })
   const { output } = await runs.gradeFile(`letters: { A: 90, B: 80, F: 0 }\n${classFile}`)
-  expect(runs.column('letters-canvas.csv', 'Letter grade (9)').slice(1)).toEqual(['F', '89.00', 'A'])
+  expect(runs.column('letters-canvas.csv', 'Letter grade (9)').slice(1)).toEqual(['F'])
   expect(output).toMatch(/Bob \(bob\): 89 .*\n.*\n.*clear the cell, and export/)
 })

@@ -64,8 +64,8 @@ export class ClassRuns {
     )
   }
 
-  set(student: string, points: string, lab = 'gossip'): Promise<RunResult> {
-    return this.run((context) => setManualGrade(context, { student, lab, points, why: 'demo', out: this.out }))
+  set(student: string, points: string, lab = 'gossip', why = 'demo'): Promise<RunResult> {
+    return this.run((context) => setManualGrade(context, { student, lab, points, why, out: this.out }))
   }
 
   async run(command: (context: Context) => unknown): Promise<RunResult> {

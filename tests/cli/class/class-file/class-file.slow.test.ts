@@ -172,10 +172,10 @@ describe('grading with a class file', () => {
 
   it("fills in each assignment's Moodle worksheet, and keeps a grade that was entered there", async () => {
     const runs = createClass()
-    const worksheet = (bobsGrade: string): string =>
+    const worksheet = (week: number, bobsGrade: string): string =>
       'Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,Last modified (grade)\n' +
-      `Participant 1,Ann Ash,,,100,Yes,-\nParticipant 2,Bob Birch,,${bobsGrade},100,Yes,-\n`
-    writeFiles(runs.path(''), { '3.csv': worksheet(''), '4.csv': worksheet('9') })
+      `Participant ${week}1,Ann Ash,,,100,Yes,-\nParticipant ${week}2,Bob Birch,,${bobsGrade},100,Yes,-\n`
+    writeFiles(runs.path(''), { '3.csv': worksheet(3, ''), '4.csv': worksheet(4, '9') })
     await runs.gradeFile(file.replace(/(\d)\/submissions/g, '$&, roster: $1.csv'))
     expect(runs.column('week-3/gradebook-moodle.csv', 'Grade')).toEqual(['25', '9'])
     expect(runs.byId('week-4')).toEqual({ ann: '15', bob: '9' })

@@ -192,9 +192,9 @@ it("a platform's gradebook gets each lab's score after the penalty, scaled to th
     const [, ...rows] = parse<Record<string, string>>(fillSheet(chosen, grade(course).all), { columns: true })
     for (const student of course.roster) {
       const [gossip, partitions] = expectedLabs(course, student)
-      const cells = rows.find(({ ID }) => ID === student.id)!
-      expect(Number(cells['Gossip (7)'])).toBeCloseTo(gossip!.score / 5, 1)
-      expect(Number(cells['Partitions (8)'])).toBeCloseTo(partitions!.score / 2, 1)
+      const cells = rows.find(({ ID }) => ID === student.id) ?? {}
+      expect(Number(cells['Gossip (7)'] ?? 0)).toBeCloseTo(gossip!.score / 5, 1)
+      expect(Number(cells['Partitions (8)'] ?? 0)).toBeCloseTo(partitions!.score / 2, 1)
     }
   })
 })

@@ -28,21 +28,22 @@ describe.each<[string, string, (grade: string) => string]>([
     (grade) => `Last Name,First Name,Username,Gossip [Total Pts: 100] |7\nAsh,Ann,ann,"${grade}"\n`,
   ],
 ])('exporting grades to %s', (platform, column, rosterWith) => {
-  const exported = (runs: ClassRuns): string | undefined => runs.column(`gradebook-${platform}.csv`, column).at(-1)
+  const exported = (runs: ClassRuns): string[] =>
+    runs.column(`gradebook-${platform}.csv`, column).slice(platform === 'canvas' ? 1 : 0)
 
   it('grading updates a platform grade that Peerlab wrote earlier, and lists the change', async () => {
     const runs = new ClassRuns(rosterWith(''))
     await runs.grade('all', worth10)
     runs.setRoster(rosterWith('10,00'))
     const { output } = await runs.grade('all', worth25)
-    expect(exported(runs)).toBe('25')
+    expect(exported(runs)).toEqual(['25'])
     expect(output).toMatch(/on the platform:\n.*: 10 → 25\n/)
   })
 
   it("keeps the instructor's grade unless --replace-grades is given", async () => {
     const runs = new ClassRuns(rosterWith('0.00'))
     const result = await runs.grade('all', worth10)
-    expect(exported(runs)).toBe('0.00')
+    expect(exported(runs)).toEqual([])
     expect(changesIn(result)).toEqual([])
     expect(result.output).toContain(": 0 (Peerlab's grade is 10)")
     expect(changesIn(await runs.grade('all', {}, { replaceGrades: true }))).toEqual([
@@ -50,7 +51,7 @@ describe.each<[string, string, (grade: string) => string]>([
       expect.stringMatching(/: 0 → 10$/),
       expect.stringMatching(/: 0 → 10$/),
     ])
-    expect(exported(runs)).toBe('10')
+    expect(exported(runs)).toEqual(['10'])
   })
 })
 
@@ -63,7 +64,7 @@ it('"class set" overrides the grade on the platform, but not a grade that the in
   expect(gradeIn(runs)).toBe('50')
   runs.setRoster(moodle('60'))
   await runs.grade('all')
-  expect(gradeIn(runs)).toBe('60')
+  expect([gradeIn(runs), ...Object.values(runs.scores)]).toEqual([undefined, '60'])
 })
 
 it('grading keeps a platform grade that the instructor has reverted to a value that Peerlab wrote earlier', async () => {
@@ -74,7 +75,7 @@ it('grading keeps a platform grade that the instructor has reverted to a value t
     runs.setRoster(moodle(grade))
     await runs.grade('all')
   }
-  expect(gradeIn(runs)).toBe('10')
+  expect([gradeIn(runs), ...Object.values(runs.scores)]).toEqual([undefined, '10'])
 })
 
 it.each([
@@ -99,7 +100,7 @@ it("a grade that the instructor entered is reported as a change only once, and a
 it('never replaces a status such as "EX", even with --replace-grades', async () => {
   const runs = new ClassRuns(moodle('EX'))
   await runs.grade('all', worth10, { replaceGrades: true })
-  expect(gradeIn(runs)).toBe('EX')
+  expect(gradeIn(runs)).toBeUndefined()
 })
 
 it('a column with a generic name such as "Homework" is still updated after Peerlab\'s grades were imported into it', async () => {
@@ -113,15 +114,15 @@ it('a column with a generic name such as "Homework" is still updated after Peerl
 })
 
 it.each([
-  ['next to a grade that we keep', '0', (ours: string) => `Copied. ${ours}`],
-  ['that was edited inside our brackets', '10', (ours: string) => ours.replace(']', ', which is fine]')],
-])("doesn't change a feedback comment %s", async (_, grade, edit) => {
+  ['next to a grade that we keep', '0', (ours: string) => `Copied. ${ours}`, []],
+  ['that was edited inside our brackets', '10', (ours: string) => ours.replace(']', ', which is fine]'), [undefined]],
+])("doesn't change a feedback comment %s", async (_, grade, edit, comments) => {
   const runs = new ClassRuns(moodle(''))
   await runs.grade('first', { 'Ann Ash/gossip_final.ts': gossipWith('deliver') })
   const comment = edit(runs.column('gradebook-moodle.csv', 'Feedback comments')[0]!)
   runs.setRoster(moodle(grade, comment))
   await runs.grade('next', worth25)
-  expect(runs.column('gradebook-moodle.csv', 'Feedback comments')).toEqual([comment])
+  expect(runs.column('gradebook-moodle.csv', 'Feedback comments')).toEqual(comments)
 })
 
 it.each(['Scale', 'Skala'])(

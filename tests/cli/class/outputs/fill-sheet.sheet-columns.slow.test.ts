@@ -61,7 +61,7 @@ const score = fc.option(
 )
 
 describe.each(Object.entries(platforms))('the gradebook for %s', (platform, { people, others, column, above }) => {
-  it('keeps the student columns, and writes a scaled grade only into the empty cell of a student who submitted work', () => {
+  it('has a row with a scaled grade only for each student who has work and an empty cell', () => {
     const student = fc.record({ cells: fc.array(word, { minLength: 6, maxLength: 6 }), score, before: fc.nat(99) })
     fc.assert(
       fc.property(points, fc.array(student, { minLength: 1, maxLength: 4 }), (max, students) => {
@@ -74,10 +74,10 @@ describe.each(Object.entries(platforms))('the gradebook for %s', (platform, { pe
         const roster = parseRoster(text, 'r.csv')
         const grades = roster.students.map(({ id }, i) => gradeOf(id, { [gossip]: students[i]!.score }))
         const [, ...filled] = parse(fillSheet(withTargets(roster.sheet!, gossip), grades)) as string[][]
-        const expected = students.map(({ score, before }, i) => {
-          const grade =
-            score === undefined || before !== 0 ? before || '' : max === 0 ? score : Math.round(score * max) / 100
-          return [...rows[i]!.slice(0, people.length), `${grade}`, ...(platform === 'brightspace' ? ['#'] : [])]
+        const expected = students.flatMap(({ score, before }, i) => {
+          if (score === undefined || before !== 0) return []
+          const grade = max === 0 ? score : Math.round(score * max) / 100
+          return [[...rows[i]!.slice(0, people.length), `${grade}`, ...(platform === 'brightspace' ? ['#'] : [])]]
         })
         expect(filled.slice(above === undefined ? 0 : 1)).toEqual(expected)
         if (above !== undefined) expect(filled[0]!.slice(1)).toEqual(['', '', '', `${max || 100}`])
@@ -131,7 +131,7 @@ describe('choosing the gradebook column for a lab', () => {
 
 it('an existing gradebook cell is unchanged while its grade is pending, and brackets and HTML in remarks are escaped', () => {
   const pending = withTargets(sheetWith(['Lab 3 (1)'], ['7']), gossip)
-  expect(fillSheet(pending, [gradeOf('ann', { [gossip]: null })])).toContain('Ann,ann,1,7\r\n')
+  expect(fillSheet(pending, [gradeOf('ann', { [gossip]: null })])).not.toContain('Ann')
   const worksheet =
     'Identifier,Full name,Grade,Last modified (grade),Feedback comments\nParticipant 51,Ann,,-,[Peerlab: old] kept\n'
   const { sheet, students } = parseRoster(worksheet, 'r.csv')

@@ -89,9 +89,10 @@ it.each([
   [' EX', '" EX"'],
   ['EX ', '"EX "'],
   ['say "no"', '"say ""no"""'],
-])('when a student who submitted work already has the gradebook entry %j, the exported cell is %s', (entry, cell) => {
-  expect(rowOf(sheetOf('canvas', [entry]), ann())).toBe(`"a""1",${cell}`)
-  expect(rowOf(sheetOf('blackboard', [entry]), ann())).toBe(`"a""1","${cell.replace(/^"|"$/g, '')}"`)
+])("beside another lab's new grade, the gradebook entry %j is exported as %s", (entry, cell) => {
+  const grades = ann({ parts: [partOf('03-gossip', 50), partOf('04-partitions', 20)] })
+  expect(rowOf(sheetOf('canvas', [entry]), grades)).toBe(`"a""1",${cell},20`)
+  expect(rowOf(sheetOf('blackboard', [entry]), grades)).toBe(`"a""1","${cell.replace(/^"|"$/g, '')}","20"`)
 })
 
 it('a column shared by two labs is filled only if at least one lab has work and both labs have a grade', () => {
@@ -100,7 +101,7 @@ it('a column shared by two labs is filled only if at least one lab has work and 
   const filled = (score: number | null) =>
     fillSheet(sheet, ann({ parts: [partOf('03-gossip', 50), partOf('04-partitions', score, false)] }))
   expect(filled(0)).toMatch(/Points Possible",200\r\n.*,50\r\n$/)
-  expect(filled(null)).toMatch(/,\r\n$/)
+  expect(filled(null)).toMatch(/Points Possible",200\r\n$/)
   expect(fillSheet(sheet, [markOf('bob')])).not.toContain('bob')
 })
 
@@ -113,7 +114,7 @@ it("updating the feedback for a student who submitted work replaces Peerlab's re
   expect(fillSheet(sheetOf('moodle', [], { comments: 'C' }), ann())).toMatch(/^Id,Gossip,C\r\n/)
   expect(comment('[Peerlab: old]', ann({ remarks }))).toBe('[Peerlab: late; renamed]')
   expect(comment('Good  [Peerlab: old] work', ann())).toBe('Good work')
-  expect(comment('[Peerlab: old]', ann({ remarks, parts: [partOf('03-gossip', 0, false)] }))).toBe('[Peerlab: old]')
+  expect(comment('if i <n [Peerlab: old]', ann())).toBe('if i &lt;n')
 })
 
 it("describeGradeColumns() names each lab's gradebook column, and suggests --columns if a new column was added", () => {

@@ -27,10 +27,9 @@ Participant 52,Bob Birch,No submission,72.00,100.00,-,"Tuesday, 1 December 2026,
   it("the instructor's Moodle comments are kept verbatim next to Peerlab's remarks", async () => {
     const files = { 'Ann Ash/gossip_final.ts': ann }
     const { sheet } = await graded(files, worksheet('', 'Good structure.'))
-    expect(column(sheet, 'Grade')).toEqual(['25', '72.00'])
+    expect(column(sheet, 'Grade')).toEqual(['25'])
     expect(column(sheet, 'Feedback comments')).toEqual([
       'Good structure. [Peerlab: 03-gossip: gossip_final.ts was graded as gossip.ts]',
-      '- laptop broken\n- shown to me: =72',
     ])
     // The next run replaces Peerlab's remark but keeps the instructor's comment.
     const again = worksheet('25', column(sheet, 'Feedback comments')[0]!)
@@ -49,7 +48,6 @@ describe('import file formats', () => {
     expect((await graded({ 'annash/gossip.ts': ann }, roster)).sheet.split('\r\n')).toEqual([
       'OrgDefinedId,Username,Lab 3 Gossip Points Grade <Numeric MaxPoints:20 Weight:5>,End-of-Line Indicator',
       '#0012,#annash,5,#',
-      '#0013,#bobbirch,7,#',
       '',
     ])
     const without = roster
@@ -70,7 +68,6 @@ describe('import file formats', () => {
     expect((await graded({ 'annash/gossip.ts': ann }, roster)).sheet.split('\r\n')).toEqual([
       '"Last Name","First Name","Username","Student ID","Gossip [Total Pts: 40 Score] |534283"',
       '"Ash","Ann","annash","S-1","10"',
-      '"Birch","Bob","bobbirch","S-2",""',
       '',
     ])
   })

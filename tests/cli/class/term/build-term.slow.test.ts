@@ -44,11 +44,11 @@ it("counts the work in all of an assignment's downloads once", async () => {
 })
 
 it.each([
-  ["the class's scheme", [85, 85], ['8.90', '7.90'], ['A', '7.90']],
-  ['the default scheme', [40, 40], ['6.00', '6.60'], ['A', '6.60']],
-  ['the default scheme, where B became B+', [40, 85, 85], ['6.00', '8.60', '8.90'], ['A', 'A', '8.90']],
-  ['the default scheme, where A became A-', [95], ['9.30'], ['9.30']],
-  ["the class's scheme, where F became 60%", [40, 40, 40], ['5.90', '5.90', '6.00'], ['A', 'A', '6.00']],
+  ["the class's scheme", [85, 85], ['8.90', '7.90'], ['A']],
+  ['the default scheme', [40, 40], ['6.00', '6.60'], ['A']],
+  ['the default scheme, where B became B+', [40, 85, 85], ['6.00', '8.60', '8.90'], ['A', 'A']],
+  ['the default scheme, where A became A-', [95], ['9.30'], []],
+  ["the class's scheme, where F became 60%", [40, 40, 40], ['5.90', '5.90', '6.00'], ['A', 'A']],
   ['a similar scheme', [85], ['8.80'], ['A']],
 ])("replaces Canvas's points for our letter, but keeps an edit, under %s", async (_, grades, points, expected) => {
   const runs = new ClassRuns()
