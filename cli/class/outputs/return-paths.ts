@@ -3,8 +3,10 @@ import type { ClassSettings } from '../grades/class-settings.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import { trailingNumber } from '../roster/cells.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
+import { identifierOf, isForGroups } from '../roster/moodle-worksheet.ts'
 import { formatOf } from '../roster/platform-sheets.ts'
 import type { Student } from '../roster/student.ts'
+import { canvasUpload } from '../submissions/platform-names.ts'
 import type { GradedAssignment } from '../term/lab-grades.ts'
 import { studentFileName } from './file-names.ts'
 import { hasReport, type ReturnPaths } from './pack-reports.ts'
@@ -30,14 +32,24 @@ export function findOwnRoute(
   const pathOf = ({ submission }: StudentGrade): string | undefined => paths.get(submission ?? '')
   const byPath = Map.groupBy(grades, pathOf)
   const byGroup = Map.groupBy(grades, ({ student }) => student.group)
+  const sharedFiles = findSharedFiles([...paths.values()])
+  const userIds = new Set(grades.flatMap(({ student }) => student.number ?? []))
+  // The roster's `submission` column can give a student an upload from a classmate's account.
+  const isClassmates = (grade: StudentGrade): boolean => {
+    const { userId = '' } = canvasUpload(pathOf(grade) ?? '') ?? {}
+    return userIds.has(userId) && userId !== grade.student.number
+  }
   const isShared = (grade: StudentGrade): boolean =>
+    (sheet !== undefined && isForGroups(sheet)) ||
+    sharedFiles.has(pathOf(grade) ?? '') ||
+    isClassmates(grade) ||
     byPath.get(pathOf(grade))!.length > 1 ||
     (ownerIds.get(grade.submission ?? '')?.length ?? 0) > 1 ||
     (grade.student.group !== '' && byGroup.get(grade.student.group)!.length > 1)
   const own: [string, string][] = []
   const unreachable: string[] = []
   for (const grade of grades) {
-    const path = (sheet && formatOf(sheet).feedbackDir?.(grade.student)) ?? (isShared(grade) ? null : pathOf(grade))
+    const path = (sheet && worksheetPath(sheet, grade.student)) ?? (isShared(grade) ? null : pathOf(grade))
     if (typeof path === 'string') own.push([grade.student.id, path])
     else if (pathOf(grade) !== undefined && hasReport(grade)) unreachable.push(grade.student.id)
   }
@@ -67,7 +79,10 @@ export function findReturnRoute(
   labs: readonly GradedAssignment[],
   label: string,
 ): ReturnRoute {
-  const own = sheet === undefined ? [] : recipients.flatMap(({ student }) => worksheetReturn(sheet, student))
+  const own = recipients.flatMap(({ student }): ReturnPaths => {
+    const path = sheet && worksheetPath(sheet, student)
+    return path === undefined ? [] : [[student.id, path]]
+  })
   if (own.length > 0) return { returns: own, unreachable: [] }
   for (const { assignment, grades } of labs.toReversed()) {
     const route = findOwnRoute(grades.all, assignment.settings)
@@ -81,10 +96,20 @@ export function findReturnRoute(
   return { returns: [], unreachable: [] }
 }
 
-/** Moodle numbers the participants anew in each assignment, so the class's roster has the wrong numbers. */
-function worksheetReturn(sheet: ImportSheet, student: Student): ReturnPaths {
-  const format = formatOf(sheet)
-  const identifier = sheet.rows.find(([id]) => id === student.id)?.[1][format.findIdColumn?.(sheet.header) ?? -1]
-  const directory = identifier && format.feedbackDir?.({ ...student, ...trailingNumber(identifier) })
-  return directory ? [[student.id, directory]] : []
+/**
+ * Moodle numbers the participants anew in each assignment, so the class's roster has the wrong numbers. In a group
+ * assignment, it would take that number for a group's ID (`importziplib.php`).
+ */
+function worksheetPath(sheet: ImportSheet, student: Student): string | undefined {
+  const { number } = trailingNumber(identifierOf(sheet, student.id))
+  if (number === undefined || isForGroups(sheet)) return undefined
+  return formatOf(sheet).feedbackDir?.({ ...student, number })
+}
+
+/** Canvas gives each member of a group that's graded individually a copy of its file, and returns feedback to them all. */
+function findSharedFiles(paths: readonly string[]): Set<string> {
+  const uploads = paths.flatMap((path) => canvasUpload(path) ?? [])
+  const copies = [...Map.groupBy(uploads, ({ fileId }) => fileId).values()]
+  const shared = copies.filter((all) => all.some(({ userId }) => userId !== all[0]!.userId))
+  return new Set(shared.flat().map(({ prefix }) => prefix))
 }

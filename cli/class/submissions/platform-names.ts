@@ -91,6 +91,13 @@ export function canvasFileId(names: readonly string[]): string | undefined {
   return ids.sort((a, b) => Number(a) - Number(b)).at(-1)
 }
 
+/** Reads the IDs in the start of a Canvas file's name, such as `ashann_1001_456_`. */
+export function canvasUpload(prefix: string): { prefix: string; userId: string; fileId: string } | undefined {
+  const name = `${prefix}file`
+  const { number, fileId } = (isCanvasName(name) && canvasPattern.exec(name)?.groups) || {}
+  return fileId === undefined ? undefined : { prefix, userId: number!, fileId }
+}
+
 /** Whether a submission's name has Canvas's flag for late work. */
 export function isFlaggedLate(submission: string): boolean {
   return /_LATE_\d+$/i.test(submission)

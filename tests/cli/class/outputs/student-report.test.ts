@@ -102,12 +102,12 @@ it('a report omits its empty sections if there is no work or no grade', () => {
 
 it('packs each report under the path that the platform expects, unless students share that path or have no graded work', () => {
   const parts = [{ lab: 'one', points: 1, score: 1, max: 1, isGraded: true }]
-  const named = (id: string, submission: string, number?: string): StudentGrade => ({
+  const named = (id: string, submission: string): StudentGrade => ({
     ...gradeOf(id, { submission, parts }),
-    student: { id, name: `${id}/ash`, email: '', group: '', submission: '', ...(number !== undefined && { number }) },
+    student: { id, name: `${id}/ash`, email: '', group: '', submission: '' },
   })
   const grades = [
-    named('ann', 'a', '51'),
+    named('ann', 'a'),
     named('bob', 'team'),
     named('cem', 'team'),
     named('dan', 'd'),
@@ -116,7 +116,7 @@ it('packs each report under the path that the platform expects, unless students 
   ]
   const reports = new Map(grades.map((grade) => [grade, { html: '', text: () => `for ${grade.student.id}` }]))
   const files = (platform?: 'moodle'): Record<string, string> => {
-    const sheet = platform && { platform, header: [], rows: [], marks: [] }
+    const sheet = platform && { platform, header: ['Identifier'], rows: [['ann', ['Participant 51']]], marks: [] }
     const paths = [['team', 'Team 7/'] as const, ['d', 'Dan 4/'] as const]
     const { returns } = findOwnRoute(grades, { returns: paths, ...(sheet && { sheet }) })
     const zip = unzipSync(packReports(reports, returns), { filter: ({ name }) => name.endsWith('.md') })
