@@ -59,6 +59,10 @@ class DeclarationReader {
       assignments.push(entry.kind === 'labs' ? await this.#readLabs(entry) : this.#readScored(entry, scored!))
     }
     const sheet = this.#readSheet('Term grade', this.#file.termRoster)
+    const lacksSheet = assignments.some((each) =>
+      each.kind === 'labs' ? each.downloads.length > 0 && !each.settings.sheet : !each.sheet,
+    )
+    if (lacksSheet) this.#remarks.push(...this.#rosters.sheetAdvice)
     return {
       earlier: followed.earlier,
       settings: {

@@ -2,23 +2,28 @@ import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
 import { isWorksheet, warnIfIgnored } from '../roster/platform-sheets.ts'
-import { labAssignments, scoredAssignments, type StoredTerm } from '../term/assignment.ts'
+import type { StoredTerm } from '../term/assignment.ts'
 
 /** Says which of the platform's columns will get the grades that aren't labs', or what's missing for a file to import. */
 export function describeUploads(term: StoredTerm): string[] {
   const { hasTermGrade, sheet: termSheet, rules } = term.settings
   if (!hasTermGrade) return []
-  const usesWorksheets = labAssignments(term).some(({ settings }) => settings.sheet && isWorksheet(settings.sheet))
+  const sheets = [termSheet, ...term.assignments.map((each) => (each.kind === 'labs' ? each.settings : each).sheet)]
+  const usesWorksheets = sheets.some((sheet) => sheet && isWorksheet(sheet))
   const askForWorksheet = (label: string, place: string): string[] =>
     usesWorksheets ? [`${label}: To get a file to upload, download its grading worksheet, and ${place}.`] : []
-  const scored = scoredAssignments(term).flatMap(({ name, scores, sheet }) => {
-    if (sheet !== undefined) return `${name}: ${describeColumn(sheet, name, name)}`
-    return scores === null ? [] : askForWorksheet(name, 'add it to the assignment as "roster"')
+  const assignments = term.assignments.flatMap((each) => {
+    const { name } = each
+    if (each.kind !== 'labs' && each.sheet !== undefined) return `${name}: ${describeColumn(each.sheet, name, name)}`
+    const needsSheet =
+      each.kind === 'labs' ? each.settings.labs.length > 0 && !each.settings.sheet : each.scores !== null
+    return needsSheet ? askForWorksheet(name, 'add it to the assignment as "roster"') : []
   })
-  if (termSheet === undefined) return [...scored, ...askForWorksheet('Term grade', 'add it at the top as "termRoster"')]
+  if (termSheet === undefined)
+    return [...assignments, ...askForWorksheet('Term grade', 'add it at the top as "termRoster"')]
   const hasLetters = (rules?.letters.length ?? 0) > 0 && !isWorksheet(termSheet)
   return [
-    ...scored,
+    ...assignments,
     `Term grade: ${describeColumn(termSheet, termGradeName, 'grade')}`,
     ...(hasLetters ? [`Letter grade: ${describeColumn(termSheet, letterGradeName, 'letter')}`] : []),
   ]

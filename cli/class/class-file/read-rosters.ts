@@ -19,6 +19,8 @@ export class ClassRosters {
   readonly remembered: readonly Student[]
   /** Sentences for the instructor. */
   readonly remarks: readonly string[]
+  /** The `sheetAdvice` of every roster that has been read. */
+  readonly sheetAdvice = new Set<string>()
   readonly #file: ClassFile
   /** The class's roster, without anything that can only be true of one assignment. */
   #shared: Roster
@@ -126,7 +128,11 @@ export class ClassRosters {
   #read({ path, source }: FileReference, options: RosterOptions): Roster {
     const { zone, order, encoding } = this.#file
     const otherGrades = listOtherGrades(this.#file)
-    return withLine(source, () => readRoster(path, { ...options, zone, order, encoding, otherGrades, spell: asKey }))
+    const roster = withLine(source, () =>
+      readRoster(path, { ...options, zone, order, encoding, otherGrades, spell: asKey }),
+    )
+    if (roster.sheetAdvice !== undefined) this.sheetAdvice.add(roster.sheetAdvice)
+    return roster
   }
 
   #readOwn(reference: FileReference, { columns, due }: LabsEntry): Roster {

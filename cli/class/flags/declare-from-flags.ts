@@ -77,7 +77,11 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
     assignments: routing.assignments,
     downloads: [{ assignment: routing.current.name, download }],
     answers: new Map(),
-    remarks: [...describeDeadlines(earlier, routing, zone), ...remarks],
+    remarks: [
+      ...describeDeadlines(earlier, routing, zone),
+      ...remarks,
+      ...(roster?.sheetAdvice ? [roster.sheetAdvice] : []),
+    ],
   }
 }
 

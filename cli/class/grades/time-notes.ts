@@ -13,7 +13,7 @@ export interface TimeNote {
    * The time that counts has replaced an earlier one (`changed`) or an earlier file date (`predated`), is after the run
    * that read the code (`future`), keeps a better version from counting (`overwritten`), can't be checked because the
    * files have another upload's time (`stale`), first came with another upload (`inherited`), is before the deadline
-   * although Canvas marks the upload as late (`flagged`), or costs points although it's only a file date (`undated`).
+   * although the platform marks the upload as late (`flagged`), or costs points although it's only a file date (`undated`).
    */
   readonly kind: 'changed' | 'predated' | 'future' | 'overwritten' | 'stale' | 'inherited' | 'flagged' | 'undated'
   readonly work: LabSubmission
@@ -59,6 +59,13 @@ export function noteKey({ kind, work, at, otherAt }: TimeNote): string {
 export function describeTimeNote({ kind, work, at, otherAt }: TimeNote, timeZone: string | undefined): string[] {
   const [otherTime, ownTime] = describeTimes(otherAt, at, timeZone)
   const time = ownTime + markFileDate(timeOf(work))
+  if (kind === 'flagged' && hasLateStatus(work)) {
+    return [
+      `Moodle marks "${uploadName(work)}" as late, but it counts as submitted at ${time}, which is on time`,
+      "the worksheet's times are in the time zone of your Moodle profile, so check that it's the class's",
+      `if that time is wrong, grade again with ${setTimeOption(work)}`,
+    ]
+  }
   if (kind === 'flagged') {
     const step = work.isArchived
       ? `grade again with ${setTimeOption(work)}`
@@ -123,7 +130,17 @@ function isUndisputed(work: LabSubmission, time: SubmissionTime): boolean {
   const hasHistory = time.former !== undefined || time.inheritedAt !== undefined
   const isFuture = (time.at ?? 0) > (work.receipt?.readAt ?? Infinity)
   const isDoubtful = hasHistory || isFuture || time.from === 'files'
-  return !work.isOverwritten && !work.hasStaleFiles && !isDoubtful && !isFlaggedLate(uploadName(work))
+  return !work.isOverwritten && !work.hasStaleFiles && !isDoubtful && !isMarkedLate(work)
+}
+
+function isMarkedLate(work: LabSubmission): boolean {
+  return isFlaggedLate(uploadName(work)) || hasLateStatus(work)
+}
+
+/** The latest worksheet decides, because an extension removes the note, and earlier releases didn't store it. */
+function hasLateStatus(work: LabSubmission): boolean {
+  const time = timeOf(work)
+  return (work.shownTime?.at === time.at ? work.shownTime : time).isFlaggedLate === true
 }
 
 function findNotesWith(lateDays: number, inputs: NoteInputs): TimeNote[] {
@@ -168,7 +185,7 @@ function findNotesWith(lateDays: number, inputs: NoteInputs): TimeNote[] {
       notes.push({ kind: 'inherited', work, at, otherAt: inheritedAt })
 
     const { due } = settings
-    const isFlagged = isFlaggedLate(uploadName(work)) && time === work.firstSubmitted && isGiven(time)
+    const isFlagged = isMarkedLate(work) && time === work.firstSubmitted && isGiven(time)
     if (work === winner && isFlagged && due !== null && at <= due)
       notes.push({ kind: 'flagged', work, at, otherAt: due })
     return notes

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { formatNames } from '../../shared/format-names.ts'
 import { matchRosters } from '../history/match-rosters.ts'
 import { formerRows, withPastOf } from './identity.ts'
@@ -61,8 +62,25 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
       const student = classIds.get(problem.student ?? '')
       return student === undefined ? problem : { ...problem, student }
     }),
-    sheet: sheet ? { ...sheet, rows: rekey(sheet.rows), entries: rekey(sheet.entries ?? []) } : classRoster.sheet,
+    sheet: sheet
+      ? withEarlierRows({ ...sheet, rows: rekey(sheet.rows), entries: rekey(sheet.entries ?? []) }, classRoster.sheet)
+      : classRoster.sheet,
   }
+}
+
+/** Adds the students whom only an earlier export of the same grade columns has, as when each group has its own. */
+function withEarlierRows(sheet: ImportSheet, earlier: ImportSheet | undefined): ImportSheet {
+  const listColumns = ({ platform, marks, comments }: ImportSheet): unknown[] => [
+    [platform, comments],
+    marks.map(({ name, max }) => [name, max]),
+  ]
+  if (earlier === undefined || !isDeepStrictEqual(listColumns(sheet), listColumns(earlier))) return sheet
+  const listed = new Set(sheet.rows.map(([id]) => id))
+  const onlyEarlier = (rows: ImportSheet['rows'] = []): ImportSheet['rows'] => rows.filter(([id]) => !listed.has(id))
+  // Moodle adds columns for dates once an assignment has an override.
+  const columns = sheet.header.map((name) => earlier.header.indexOf(name))
+  const rows = onlyEarlier(earlier.rows).map(([id, cells]) => [id, columns.map((i) => cells[i] ?? '')] as const)
+  return { ...sheet, rows: [...rows, ...sheet.rows], entries: [...onlyEarlier(earlier.entries), ...sheet.entries!] }
 }
 
 /** An assignment's roster may be older than the class's, so it can have any identity that a student has had. */

@@ -11,7 +11,7 @@ import {
   parseTimestamp,
   type DateOptions,
 } from './timestamps.ts'
-import { extensionIn, isKnownStatus, statusIn, worksheetOf, type Worksheet } from './moodle-worksheet.ts'
+import { extensionIn, hasLateNote, isKnownStatus, statusIn, worksheetOf, type Worksheet } from './moodle-worksheet.ts'
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table, TableRow } from './read-table.ts'
 import type { ColumnOverrides, ColumnMap } from './roster-columns.ts'
@@ -90,7 +90,13 @@ export class RosterTimes {
     const isOverride = (i: number): boolean => normalizeHeader(this.#table.header[i]!) === 'handed in'
     const isExported = this.#worksheet !== undefined && !isOverride(column)
     const hasBlankOverride = isExported && this.#columns.get('handed_in')?.some(isOverride)
-    const timeCell = { text, isExported, ...(hasBlankOverride && { hasBlankOverride }) }
+    const isFlaggedLate = isExported && hasLateNote(this.#cell(row, 'status'))
+    const timeCell = {
+      text,
+      isExported,
+      ...(hasBlankOverride && { hasBlankOverride }),
+      ...(isFlaggedLate && { isFlaggedLate }),
+    }
     const isEmptyCell = this.#columns.has('handed_in') && isBlank(text) && this.#worksheet === undefined
     const status = this.#statusOf(row, id)
     return {

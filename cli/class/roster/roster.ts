@@ -2,6 +2,7 @@ import { UsageError } from '../../shared/failure.ts'
 import { cleanCell, isBlank, trailingNumber } from './cells.ts'
 import { meansNew } from './identity.ts'
 import { importSheetOf, type ImportSheet } from './import-sheet.ts'
+import { isGradebookExport } from './moodle-worksheet.ts'
 import { nameKey } from './name-keys.ts'
 import { detectFormat } from './platform-sheets.ts'
 import { formatCount } from '../../shared/format.ts'
@@ -40,6 +41,8 @@ export interface Roster {
   readonly hasDeadlines?: boolean
   /** Set if the roster is a gradebook export that the platform can import again with our grades filled in. */
   readonly sheet: ImportSheet | undefined
+  /** Set if the roster has grades, but can't be filled in. It tells the instructor which file we need instead. */
+  readonly sheetAdvice?: string
 }
 
 export interface RosterOptions extends TimeOptions, ColumnOptions {
@@ -134,6 +137,11 @@ class RosterParser {
       lacksZone: !usesOurTimeColumn && students.some(({ handedIn }) => handedIn !== undefined) && withoutZone > 0,
       hasDeadlines: this.#times.hasDeadlines,
       sheet: importSheetOf(this.#table, rowsById, this.#labColumns, this.#otherGrades),
+      ...(isGradebookExport(this.#table) && {
+        sheetAdvice:
+          `Ignoring the grades in ${this.#file}, because it's an export of Moodle's gradebook. ` +
+          "To count them and get a file to upload, use each assignment's grading worksheet as its roster.",
+      }),
     }
   }
 

@@ -47,6 +47,8 @@ export interface TimeCell {
   readonly isExported: boolean
   /** Set if the platform wrote it, and the instructor's own `handed_in` cell in that row is blank. */
   readonly hasBlankOverride?: true
+  /** Set if the platform wrote it, and the row's status says that it's late. */
+  readonly isFlaggedLate?: true
 }
 
 export interface Hold {

@@ -1,6 +1,7 @@
 /** Chooses the platform's column for each of a term's grades. Everything else only looks up that choice. */
 import type { CliError } from '../../shared/failure.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
+import { identifierOf } from '../roster/moodle-worksheet.ts'
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
 import type { Assignment, StoredTerm } from './assignment.ts'
@@ -80,9 +81,7 @@ function checkSharing(choice: Choice, all: readonly Choice[]): Choice {
   const { owner, grade, header, question } = choice
   const isWaiting = ({ assignment }: Owner): boolean =>
     assignment?.kind === 'labs' && assignment.settings.labs.length === 0
-  const sharing = all.filter(
-    (each) => each.header === header && !isWaiting(each.owner) && !isWorksheet(each.owner.sheet),
-  )
+  const sharing = all.filter((each) => !isWaiting(each.owner) && isSameColumn(choice, each))
   const other = header === undefined ? undefined : sharing.find((each) => each.owner !== owner)
   if (isWaiting(owner)) return other === undefined && question === undefined ? choice : { owner, grade }
   if (other === undefined) return choice
@@ -90,4 +89,14 @@ function checkSharing(choice: Choice, all: readonly Choice[]): Choice {
   const grades = sharing.map((each) => each.grade)
   const shared = { kind: 'shared', grade, sheet: owner.sheet, header: header!, grades } as const
   return { owner, grade, question: { ...shared, candidates: owner === first ? [header!] : [] } }
+}
+
+/** Every worksheet has the same column, but Moodle never gives the same participant number to two assignments. */
+function isSameColumn({ header, owner: { sheet } }: Choice, other: Choice): boolean {
+  const otherSheet = other.owner.sheet
+  if (!isWorksheet(sheet) || !isWorksheet(otherSheet))
+    return sheet.platform === otherSheet.platform && header === other.header
+  const first = sheet.rows.find(([id]) => otherSheet.rows.some(([each]) => each === id))
+  if (first === undefined || other.header === undefined || sheet.usesScale === true) return false
+  return identifierOf(sheet, first[0]) === identifierOf(otherSheet, first[0])
 }

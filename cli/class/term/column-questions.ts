@@ -3,6 +3,7 @@ import { safeLine } from '../../../shared/safe-text.ts'
 import { inputRequiredError, type CliError } from '../../shared/failure.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { columnKey } from '../roster/named-columns.ts'
+import { isWorksheet } from '../roster/platform-sheets.ts'
 import { wordingFor } from '../spell-option.ts'
 import { labAssignments, type StoredTerm } from './assignment.ts'
 
@@ -22,6 +23,13 @@ export type ColumnQuestion = {
 export function askAboutColumns(all: readonly ColumnQuestion[], term: StoredTerm): CliError | undefined {
   if (all.length === 0) return undefined
   const questions = all.filter(({ sheet }) => isDeepStrictEqual(sheet.marks, all[0]!.sheet.marks))
+  const message = [...new Set(questions.map(describe))].join('\n')
+  if (questions.some(({ kind, sheet }) => kind === 'shared' && isWorksheet(sheet))) {
+    return inputRequiredError(
+      message,
+      'A Moodle worksheet holds one grade. Give each its own Moodle assignment and worksheet, or list the labs in one assignment.',
+    )
+  }
   const labs = labAssignments(term).flatMap((each) => each.labs)
   const open = questions.filter(({ kind, candidates }) => kind !== 'shared' || candidates.length > 0)
   // Offering a single line would invite pasting it unread.
@@ -40,7 +48,7 @@ export function askAboutColumns(all: readonly ColumnQuestion[], term: StoredTerm
     (has('unclear') || has('gone')) &&
       "You can also name any other header. If there's no such column, create it on the platform, and export again.",
   ]
-  return inputRequiredError([...new Set(questions.map(describe))].join('\n'), fixes.filter(Boolean).join('\n'))
+  return inputRequiredError(message, fixes.filter(Boolean).join('\n'))
 }
 
 function describe(question: ColumnQuestion): string {
