@@ -1,6 +1,7 @@
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
+import { warnIfForGroups } from '../roster/moodle-worksheet.ts'
 import { isWorksheet, warnIfIgnored } from '../roster/platform-sheets.ts'
 import type { StoredTerm } from '../term/assignment.ts'
 
@@ -14,7 +15,8 @@ export function describeUploads(term: StoredTerm): string[] {
     usesWorksheets ? [`${label}: To get a file to upload, download its grading worksheet, and ${place}.`] : []
   const assignments = term.assignments.flatMap((each) => {
     const { name } = each
-    if (each.kind !== 'labs' && each.sheet !== undefined) return `${name}: ${describeColumn(each.sheet, name, name)}`
+    if (each.kind !== 'labs' && each.sheet !== undefined)
+      return [describeColumn(each.sheet, name, name), ...warnIfForGroups(each.sheet)].map((line) => `${name}: ${line}`)
     const needsSheet =
       each.kind === 'labs' ? each.settings.labs.length > 0 && !each.settings.sheet : each.scores !== null
     return needsSheet ? askForWorksheet(name, 'add it to the assignment as "roster"') : []
@@ -38,5 +40,7 @@ function describeColumn(sheet: ImportSheet, name: string, key: string): string {
   if (warning !== undefined) return warning
   const scale = column.max === 0 || name === letterGradeName ? '' : ` (out of ${column.max})`
   if (!isNew) return `The import fills in "${column.name}"${scale}.`
+  if (name === letterGradeName && sheet.platform === 'canvas')
+    return 'Canvas can\'t import letters yet. Create a 100-point assignment named "Letter grade" that displays your letter scheme, and export again.'
   return `The import creates "${column.name}". To use an existing column, add: columns: { ${key}: <its header> }`
 }

@@ -1,6 +1,6 @@
 /** Finds the doubtful times that grading today's files alone wouldn't reveal. We can't tell a slip from a resubmission. */
 import { setTimeOption, uploadId } from '../history/upload-ids.ts'
-import { dayMs } from '../roster/timestamps.ts'
+import { dayMs, isSameMinute } from '../roster/timestamps.ts'
 import { uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
 import { isFlaggedLate } from '../submissions/platform-names.ts'
 import { formerTimes, isGiven, isTyped, timeOf, unknownTime } from '../submissions/upload.ts'
@@ -186,7 +186,9 @@ function findNotesWith(lateDays: number, inputs: NoteInputs): TimeNote[] {
 
     const { due } = settings
     const isFlagged = isMarkedLate(work) && time === work.firstSubmitted && isGiven(time)
-    if (work === winner && isFlagged && due !== null && at <= due)
+    // Moodle counts the seconds after 23:59, but we allow that whole minute.
+    const isLastMinute = hasLateStatus(work) && at !== due && isSameMinute(at, due)
+    if (work === winner && isFlagged && !isLastMinute && due !== null && at <= due)
       notes.push({ kind: 'flagged', work, at, otherAt: due })
     return notes
   })

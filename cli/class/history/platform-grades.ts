@@ -145,11 +145,11 @@ export function readComment(
   { comments, entries }: ImportSheet,
   { student }: StudentGrade,
   exports: ExportRecord = noExports,
-): { instructorText: string; ourText: string } {
+): { instructorText: string; ourRemarks: string[] } {
   const comment = comments === undefined ? '' : (entries?.find(([id]) => id === student.id)?.[1].at(-1) ?? '')
   return {
     instructorText: comment.replace(ourComment, (text) => (isOurs(text, exports) ? '' : text)),
-    ourText: (comment.match(ourComment) ?? []).filter((text) => isOurs(text, exports)).join(''),
+    ourRemarks: (comment.match(ourComment) ?? []).filter((text) => isOurs(text, exports)),
   }
 }
 
@@ -165,7 +165,7 @@ export function recordExport(
     const possible = stillPossible(cell, known)
     return isWritten && possible.at(-1) !== normalizeGrade(grade) ? [...possible, normalizeGrade(grade)] : possible
   })
-  const replaced = readComment(sheet, studentGrade, before).ourText.match(ourComment) ?? []
+  const replaced = readComment(sheet, studentGrade, before).ourRemarks
   const comments = [...replaced, remarksOf(studentGrade)].filter((text) => text !== '').map(fingerprintOf)
   return { exported, comments: [...new Set([...before.comments, ...comments])] }
 }

@@ -2,7 +2,7 @@ import { csvCell, type CsvValue } from '../../shared/csv-cells.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
-import { convertLastModified, isForGroups, lastModifiedColumn } from '../roster/moodle-worksheet.ts'
+import { convertLastModified, lastModifiedColumn, warnIfForGroups } from '../roster/moodle-worksheet.ts'
 import { formatOf, warnIfIgnored } from '../roster/platform-sheets.ts'
 import { feedbackComment, gradeCells, sumMaxima, type ExportRecord } from '../history/platform-grades.ts'
 import { asFlag, type SpellOption } from '../spell-option.ts'
@@ -77,9 +77,7 @@ export function describeGradeColumns(
   return [
     `gradebook-${platform}.csv will have ${destinations.join('; ')}.`,
     ...targets.flatMap(({ column }) => warnIfIgnored(sheet, column.name)),
-    ...(isForGroups(sheet)
-      ? ["Don't upload reports.zip to this group assignment, because Moodle can't give each member their own."]
-      : []),
+    ...warnIfForGroups(sheet),
     ...(canChoose
       ? [`To use an existing column instead, add an option such as ${spell('columns', { [labs[0]!]: example.name })}.`]
       : []),

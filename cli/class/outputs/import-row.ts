@@ -7,10 +7,12 @@ import {
   stillPossible,
   valuesFor,
   type ExportRecord,
+  type GradeCell,
   type UploadedGrade,
 } from '../history/platform-grades.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { identifierOf, lastModifiedOf } from '../roster/moodle-worksheet.ts'
+import { termGradeName } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
 import { normalizeGrade } from '../roster/read-cell.ts'
 import type { Student } from '../roster/student.ts'
@@ -39,29 +41,23 @@ export function planRow(sheet: ImportSheet, studentGrade: UploadedGrade, record?
   if (!sheet.rows.some(([id]) => id === student.id)) return { student, isNeeded: false, isMissing: isWritten }
   if (cell === undefined || !isWorksheet(sheet)) return { student, isNeeded: isWritten }
 
-  const { instructorText, ourText } = readComment(sheet, studentGrade, record)
+  const { instructorText, ourRemarks } = readComment(sheet, studentGrade, record)
   const remark = sheet.comments === undefined ? '' : withoutMarkup(remarksOf(studentGrade))
   const shown = [identifierOf(sheet, student.id), lastModifiedOf(sheet, student.id), normalizeGrade(cell.entry)].join(
     ' ',
   )
-  const exported = record?.exported ?? []
-  const earlier = exported.findLast(({ offered }) => offered !== undefined)?.offered ?? {
-    // Earlier releases only recorded the grades.
-    shown,
-    versions: stillPossible(cell, valuesFor(cell.target, exported))
-      .slice(cell.meaning === 'ours' ? 1 : 0)
-      .map((value) => `${value} ${remark}`),
-  }
-  const versions = earlier.shown === shown ? earlier.versions : []
+  const earlier = record?.exported.findLast(({ offered }) => offered !== undefined)?.offered
+  const known = earlier ?? { shown, versions: listPending(cell, record).map((grade) => versionOf(grade, remark)) }
+  const versions = known.shown === shown ? known.versions : []
   if (cell.grade === undefined || cell.isOverridden) return { student, isNeeded: false, offered: { shown, versions } }
 
-  const version = `${normalizeGrade(cell.grade)} ${remark}`
+  const version = versionOf(cell.grade, remark)
   const isOutdated = versions.some((each) => each !== version)
   const changesGrade = isOutdated || (cell.isWritten && normalizeGrade(cell.entry) !== normalizeGrade(cell.grade))
   const hasComment = instructorText.trim() !== ''
-  // A missing remark alone isn't worth the formatting of the instructor's comment, but a wrong one is.
-  const mayRewrite = changesGrade || !hasComment || ourText !== ''
-  const changesRemark = mayRewrite && withoutMarkup(ourText) !== remark
+  // A missing remark alone isn't worth the formatting of the instructor's comment, unless it's the term's letter.
+  const mayRewrite = changesGrade || !hasComment || ourRemarks.length > 0 || cell.target.labs.includes(termGradeName)
+  const changesRemark = mayRewrite && withoutMarkup(ourRemarks.join('')) !== remark
   const isNeeded = changesGrade || changesRemark
   const offered = { shown, versions: isNeeded ? [...new Set([...versions, version])] : versions }
   return { student, isNeeded, changesRemark, hasComment, isOutdated, offered }
@@ -71,6 +67,16 @@ export function planRow(sheet: ImportSheet, studentGrade: UploadedGrade, record?
 export function omitsComments(rows: readonly RowPlan[]): boolean {
   const needed = rows.filter(({ isNeeded }) => isNeeded)
   return needed.some(({ hasComment }) => hasComment) && !needed.some(({ changesRemark }) => changesRemark)
+}
+
+/** Earlier releases only recorded grades. Returns those that we wrote after the one that the cell shows. */
+function listPending(cell: GradeCell, record: ExportRecord | undefined): readonly string[] {
+  const grades = stillPossible(cell, valuesFor(cell.target, record?.exported ?? []))
+  return cell.meaning === 'ours' ? grades.slice(1) : grades
+}
+
+function versionOf(grade: number | string, remark: string): string {
+  return `${normalizeGrade(grade)} ${remark}`
 }
 
 /** Moodle's worksheet decodes some entities but not others, and its editor rewrites spaces. */

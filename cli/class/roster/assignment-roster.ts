@@ -3,6 +3,7 @@ import { formatNames } from '../../shared/format-names.ts'
 import { matchRosters } from '../history/match-rosters.ts'
 import { formerRows, withPastOf } from './identity.ts'
 import type { ImportSheet } from './import-sheet.ts'
+import { isSameAssignment } from './moodle-worksheet.ts'
 import { isWorksheet } from './platform-sheets.ts'
 import type { TimeOptions } from './roster-times.ts'
 import type { Roster } from './roster.ts'
@@ -68,13 +69,17 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
   }
 }
 
-/** Adds the students whom only an earlier export of the same grade columns has, as when each group has its own. */
+/**
+ * Adds the students whom only an earlier worksheet of the same assignment has, as when each group has its own. Other
+ * platforms have no check for newer edits, so an earlier export's row could revert one.
+ */
 function withEarlierRows(sheet: ImportSheet, earlier: ImportSheet | undefined): ImportSheet {
-  const listColumns = ({ platform, marks, comments }: ImportSheet): unknown[] => [
-    [platform, comments],
-    marks.map(({ name, max }) => [name, max]),
+  if (earlier === undefined || !isWorksheet(sheet) || isSameAssignment(sheet, earlier) === false) return sheet
+  const listColumns = ({ marks, comments }: ImportSheet): unknown[] => [
+    comments,
+    ...marks.map(({ name, max }) => [name, max]),
   ]
-  if (earlier === undefined || !isDeepStrictEqual(listColumns(sheet), listColumns(earlier))) return sheet
+  if (!isDeepStrictEqual(listColumns(sheet), listColumns(earlier))) return sheet
   const listed = new Set(sheet.rows.map(([id]) => id))
   const onlyEarlier = (rows: ImportSheet['rows'] = []): ImportSheet['rows'] => rows.filter(([id]) => !listed.has(id))
   // Moodle adds columns for dates once an assignment has an override.

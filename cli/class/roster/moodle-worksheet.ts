@@ -177,13 +177,24 @@ export function isLocked(sheet: ImportSheet, student: string): boolean {
   return columns.some((column) => noNames.includes(cellOf(sheet, student, column)))
 }
 
-/** Whether students submit in groups. Moodle then adds a "Group" column, before any that the instructor has appended. */
+/** Whether students submit in groups. Moodle then adds a "Group" column, but an instructor can type in a `group` too. */
 export function isForGroups(sheet: ImportSheet): boolean {
-  const column = findColumn(sheet.header, ...headersFor('group'))
-  return column >= 0 && column < lastModifiedColumn(sheet)
+  const leading = sheet.header.slice(0, Math.max(0, lastModifiedColumn(sheet)))
+  return leading.some((name) => name !== 'group' && headersFor('group').includes(normalizeHeader(name)))
 }
 
-/** Returns a text such as "Participant 7", or nothing if the student has no row. No two assignments share one. */
+export function warnIfForGroups(sheet: ImportSheet): string[] {
+  if (!isForGroups(sheet)) return []
+  return ["Don't upload reports.zip to this group assignment, because Moodle can't give each member their own."]
+}
+
+/** Moodle never gives a participant number to two assignments. Returns undefined if no student is in both sheets. */
+export function isSameAssignment(a: ImportSheet, b: ImportSheet): boolean | undefined {
+  const [student] = a.rows.find(([id]) => identifierOf(b, id) !== '') ?? []
+  return student === undefined ? undefined : identifierOf(a, student) === identifierOf(b, student)
+}
+
+/** Returns a text such as "Participant 7", or nothing if the student has no row. */
 export function identifierOf(sheet: ImportSheet, student: string): string {
   return cellOf(sheet, student, formatOf(sheet).findIdColumn?.(sheet.header) ?? -1)
 }

@@ -39,7 +39,9 @@ export const findColumn = (header: readonly string[], ...names: readonly string[
   header.findIndex((name) => names.includes(normalizeHeader(name)))
 const isGrade = (name: string): boolean => headersFor('grade').includes(normalizeHeader(name))
 const isComment = (name: string): boolean => headersFor('comments').includes(normalizeHeader(name))
-const moodleIdColumn = (header: readonly string[]): number => findColumn(header, ...headersFor('identifier'), 'id')
+// The German header is "ID", but in any other language, that column is the instructor's.
+const moodleIdColumn = (header: readonly string[]): number =>
+  [findColumn(header, ...headersFor('identifier')), findColumn(header, 'id')].find((at) => at >= 0) ?? -1
 
 /**
  * To support another platform's gradebook, add an entry. The formats follow Canvas's `gradebook_exporter.rb` and

@@ -93,7 +93,7 @@ export function canvasFileId(names: readonly string[]): string | undefined {
 
 /** Reads the IDs in the start of a Canvas file's name, such as `ashann_1001_456_`. */
 export function canvasUpload(prefix: string): { prefix: string; userId: string; fileId: string } | undefined {
-  const name = `${prefix}file`
+  const name = `${prefix}report.txt`
   const { number, fileId } = (isCanvasName(name) && canvasPattern.exec(name)?.groups) || {}
   return fileId === undefined ? undefined : { prefix, userId: number!, fileId }
 }

@@ -1,7 +1,7 @@
 /** Chooses the platform's column for each of a term's grades. Everything else only looks up that choice. */
 import type { CliError } from '../../shared/failure.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
-import { identifierOf } from '../roster/moodle-worksheet.ts'
+import { isSameAssignment } from '../roster/moodle-worksheet.ts'
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
 import type { Assignment, StoredTerm } from './assignment.ts'
@@ -91,12 +91,8 @@ function checkSharing(choice: Choice, all: readonly Choice[]): Choice {
   return { owner, grade, question: { ...shared, candidates: owner === first ? [header!] : [] } }
 }
 
-/** Every worksheet has the same column, but Moodle never gives the same participant number to two assignments. */
+/** Every worksheet's column has the same header. */
 function isSameColumn({ header, owner: { sheet } }: Choice, other: Choice): boolean {
-  const otherSheet = other.owner.sheet
-  if (!isWorksheet(sheet) || !isWorksheet(otherSheet))
-    return sheet.platform === otherSheet.platform && header === other.header
-  const first = sheet.rows.find(([id]) => otherSheet.rows.some(([each]) => each === id))
-  if (first === undefined || other.header === undefined || sheet.usesScale === true) return false
-  return identifierOf(sheet, first[0]) === identifierOf(otherSheet, first[0])
+  if (!isWorksheet(sheet)) return header === other.header
+  return sheet.usesScale !== true && other.header !== undefined && isSameAssignment(sheet, other.owner.sheet) === true
 }

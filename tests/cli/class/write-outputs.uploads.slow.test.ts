@@ -73,6 +73,11 @@ describe('the files to import', () => {
     expect(runs.column('gradebook-canvas.csv', 'Total (3)')).toEqual(['50', '45'])
   })
 
+  it("need a letter column on Canvas, because the import can't create one", async () => {
+    const { output } = await createClass(canvas('Talk (1)', '20')).gradeFile(withLetters, { dryRun: true })
+    expect(output.match(/^Letter grade: [^.]*/gm)).toEqual(["Letter grade: Canvas can't import letters yet"])
+  })
+
   it('come with a warning for each column that Canvas would ignore', async () => {
     const runs = createClass(canvas('Final Grade (1),Gossip: Current Score (2),Final talk (3)', '5,5,5', ',,', ',,'))
     writeFiles(runs.path('week'), { 'ann/gossip.ts': gossipWith('deliver') })

@@ -43,7 +43,7 @@ timeZone: Europe/Berlin
 late: { rate: 10%/day }
 ${top}
 assignments:
-  week: { labs: [03-gossip], due: 2026-12-07 18:00, ${week} }
+  week: { labs: [03-gossip], due: ${options.due ?? '2026-12-07 18:00'}, ${week} }
   ${more}`)
   }
 

@@ -107,6 +107,13 @@ describe("an instructor's comment", () => {
     expect(moodle.imported('Grade')).toEqual({})
   })
 
+  it("is rewritten to add the term's letter", async () => {
+    const moodle = new MoodleClass()
+    moodle.write({ 'term.csv': worksheet({ ann: { ...ann, comment: 'Good' } }, { first: 21 }) })
+    await moodle.gradeWith(worksheet({ ann, bob }), { top: 'termRoster: term.csv\nletters: { A: 90, F: 0 }' })
+    expect(moodle.column('gradebook-moodle.csv', 'Feedback comments')).toEqual(['Good [Peerlab: letter grade F]'])
+  })
+
   it('is rewritten with a warning, and only for the student whose grade changes', async () => {
     const moodle = await afterUpload({ ann: { ...ann, comment: 'i <n' }, bob: { ...bob, comment: 'Good' } })
     const { output } = await moodle.set('ann', '50')
@@ -126,18 +133,21 @@ describe("an assignment's worksheets", () => {
   })
 
   it.each([
-    ['are merged, even if only one has a due date', '100.00', { 'Ann Ash': '10', 'Bob Birch': '25' }, null],
-    ["aren't merged if their maxima differ", '20.00', { 'Bob Birch': '5' }, [expect.stringContaining('Ann Ash')]],
-  ])('%s', async (_, max, expected, named) => {
+    ['are merged, even if only one has a due date', { ann: {} }, {}, { 'Ann Ash': '10', 'Bob Birch': '25' }],
+    ["aren't merged if their maxima differ", { ann: {} }, { max: '20.00' }, { 'Bob Birch': '5' }],
+    ["aren't merged if a student has two numbers", { ann: {}, bob: {} }, { first: 21 }, { 'Bob Birch': '25' }],
+  ])('%s', async (_, earlier, later, expected) => {
     const moodle = new MoodleClass()
     moodle.write({
-      'first.csv': worksheet({ ann: {} }, { extra: ['Due date', ''] }),
+      'first.csv': worksheet(earlier, { extra: ['Due date', ''] }),
       'first/ann/gossip.ts': gossipWith('deliver'),
     })
     const week = 'submissions: [first, work], roster: [first.csv, week.csv]'
-    const { output } = await moodle.gradeWith(worksheet({ bob: {} }, { max }), { week, work: ['bob'] })
+    const { output } = await moodle.gradeWith(worksheet({ bob: {} }, later), { week, work: ['bob'] })
     expect(moodle.imported('Grade')).toEqual(expected)
-    expect(output.match(missing)).toEqual(named)
+    expect(output.match(missing)).toEqual(
+      'Ann Ash' in expected ? null : ["There's no row for the grade of Ann Ash (ann)"],
+    )
   })
 
   it("can't also be the term's, even from another download", async () => {
@@ -173,4 +183,11 @@ it.each([
 ])('decides whether to list an on-time upload with the status "%s"', async (status, isListed) => {
   const { output } = await new MoodleClass().gradeWith(worksheet({ ann: { status }, bob: {} }))
   expect(output.match(/Moodle marks .* as late/g)).toEqual(isListed ? ['Moodle marks "ann" as late'] : null)
+})
+
+it("doesn't list an upload in the last minute of the day, although Moodle counts its seconds", async () => {
+  const moodle = new MoodleClass()
+  const sheet = worksheet({ ann: { status: 'Submitted for grading - 25 secs late' }, bob: {} })
+  const { output } = await moodle.gradeWith(sheet.replaceAll('5:30 PM', '11:59 PM'), { due: '2026-12-07 23:59' })
+  expect(output.match(/Moodle marks .* as late/g)).toBeNull()
 })

@@ -23,6 +23,15 @@ it.each([
   expect(listReports(moodle, 'week')).toEqual(['ann/report.html', 'bob/report.html'])
 })
 
+it("still returns each report directly if the instructor has typed the worksheet's groups", async () => {
+  const moodle = new MoodleClass()
+  await moodle.gradeWith(worksheet(both, { extra: ['group', 'red'] }), { work: ['ann'] })
+  expect(listReports(moodle, 'week')).toEqual([
+    'Ann Ash_11_assignsubmission_file_/report.html',
+    'Bob Birch_12_assignsubmission_file_/report.html',
+  ])
+})
+
 it("returns the reports of a group's talk through an individual Moodle assignment", async () => {
   const moodle = new MoodleClass()
   moodle.write({
