@@ -53,6 +53,8 @@ const canvasPattern =
 const namingSchemes = [
   // Moodle: Ann Ash_5176644_assignsubmission_file_/gossip.ts, or the same name flattened into one directory
   /^(?<submission>(?<who>.+)_(?<number>\d+))_assignsubmission_[a-z]+(?:_(?<file>.*))?$/i,
+  // Moodle's group for the students who are in none has no ID: Default group_assignsubmission_file/gossip.ts
+  /^(?<submission>(?<who>[^_]+)_assignsubmission_[a-z]+)(?:_(?<file>.*))?$/i,
   // Blackboard: gradebook_P2P_Lab3_annash_attempt_2026-11-30-17-58-12_gossip.ts
   /^(?<submission>(?<end>.+)_attempt_(?<day>\d{4}-\d\d-\d\d)-(?<time>\d\d-\d\d-\d\d))(?:_(?<file>.+)|\.txt)$/i,
   // Brightspace: 119262-251772 - Ann Ash - Nov 30, 2026 558 PM - gossip.ts; some have the student's number before the name.

@@ -23,6 +23,15 @@ it.each([
   expect(listReports(moodle, 'week')).toEqual(['ann/report.html', 'bob/report.html'])
 })
 
+it("grades the student in Moodle's default group, whose directory has no number", async () => {
+  const moodle = new MoodleClass()
+  moodle.write({ 'work/Default group_assignsubmission_file/gossip.ts': gossipWith('deliver') })
+  await moodle.gradeWith(worksheet(both, { extra: ['Group', 'Default group'] }).replace('Default group', 'Red'), {
+    work: [],
+  })
+  expect([moodle.imported('Grade'), listReports(moodle, 'week')]).toEqual([{ 'Bob Birch': '10' }, ['bob/report.html']])
+})
+
 it("still returns each report directly if the instructor has typed the worksheet's groups", async () => {
   const moodle = new MoodleClass()
   await moodle.gradeWith(worksheet(both, { extra: ['group', 'red'] }), { work: ['ann'] })
