@@ -37,7 +37,7 @@ export function describeImport(sheet: ImportSheet, rows: readonly RowPlan[], zon
       omitsComments(rows) ? [] : needed.filter(({ hasComment }) => hasComment),
       (names) =>
         `Importing will turn your comment for ${names} into plain text. ` +
-        'To keep its links and formatting, copy it on Moodle first, and paste it back afterward.',
+        'To keep its links and formatting, copy your part of it on Moodle first, and paste that back afterward, keeping any new [Peerlab: …] remark.',
     ),
   ]
 }
