@@ -5,7 +5,7 @@ import { formatNames } from '../../shared/format-names.ts'
 import { formatCount } from '../../shared/format.ts'
 import { totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
-import type { GradeCell } from '../history/platform-grades.ts'
+import { sumMaxima, type GradeCell } from '../history/platform-grades.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { isLocked } from '../roster/moodle-worksheet.ts'
 import { letterGradeName } from '../roster/named-columns.ts'
@@ -31,6 +31,10 @@ const doubts = {
     problem: 'These entries count as your edits, but may be earlier grades that the platform rounded',
     advice: "If you didn't enter them, display two decimal places, and export the roster again.",
   },
+  excessive: {
+    problem: "These entries are far above the column's points",
+    advice: "If they're from before you changed its points, convert them, and export the roster again.",
+  },
   locked: {
     problem: 'Moodle has locked or overridden these grades',
     advice:
@@ -42,6 +46,9 @@ const doubts = {
       'The import overwrites any letter that you edited. Give the column 100 points, enter those letters again, and export the roster.',
   },
 }
+
+/** Leaves room for extra credit. */
+const maxPlausibleShare = 1.25
 
 export interface PlatformDoubt {
   readonly kind: keyof typeof doubts
@@ -69,8 +76,12 @@ export function findDoubt(
   if (isLocked(sheet, student.id) && parts.some(({ byHand }) => byHand === undefined)) return 'locked'
   if (meaning === 'unknown') return 'unknown'
   if (isOverridden && !countsEdits) return 'unused'
+  const isEntered = parts.every(({ entered }) => entered !== undefined)
+  const isExcessive =
+    Number(normalizeGrade(entry)) > maxPlausibleShare * (target.column.max || sumMaxima(all, target.labs))
+  if (isExcessive && (isOverridden || isEntered)) return 'excessive'
   if (isOverridden) return mayBeRounded && !roundsTo(grade!, entry) ? 'rounded' : undefined
-  if (grade !== undefined || parts.every(({ entered }) => entered !== undefined)) return undefined
+  if (grade !== undefined || isEntered) return undefined
   const score = totalPoints(parts.map((part) => part.score))
   if (score === 0 && meaning === 'empty' && showsSubmission(entry)) return 'undownloaded'
   if (meaning === 'excusal') return score === null ? undefined : 'unused'

@@ -62,6 +62,11 @@ it('lists an unknown entry, leaves it alone, and still recognizes our grade afte
   expect(runs.byId('grade').ann).toBe('62.5')
 })
 
+it("lists a number that's far above the column's points, but not extra credit", async () => {
+  const { review } = await grade(createClass(), '126', '300', '125')
+  expect(review[1]).toBe(`These entries are far above the column's points: ann has "126", bob has "300".`)
+})
+
 it('lists a whole column once, and takes "N/A" for everyone to mean that Canvas is hiding the grades', async () => {
   const { grades, review } = await grade(createClass(), ...students.map(() => 'N/A'))
   expect(grades).toEqual(['55', '50', '50', '50', '50'])
