@@ -27,7 +27,9 @@ export function checkTimeProblems(
     const { exitCode, fix } = blocking[0]!.failure
     throw new CliError(exitCode, summaryOf(blocking), fix)
   }
-  return [...Map.groupBy(problems, ({ about }) => about === 'status')].map(
+  // The note on a file's unread columns covers the rest.
+  const unnamed = problems.filter(({ suspected }) => suspected === undefined)
+  return [...Map.groupBy(unnamed, ({ about }) => about === 'status')].map(
     ([isStatus, group]) =>
       `${summaryOf(group)} ${isStatus ? 'Grading continues without it.' : 'No grade depends on this.'}`,
   )

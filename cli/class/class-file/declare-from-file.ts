@@ -13,6 +13,7 @@ import { followAssignments, type FollowedAssignments } from '../history/follow-a
 import { keepHeldInputs, withHeldInputs } from '../history/stored-inputs.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
+import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import type { Roster } from '../roster/roster.ts'
 import type { Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
@@ -20,8 +21,9 @@ import { labAssignments, scoredAssignments, type LabAssignment } from '../term/a
 import { listSources, type AssignmentBase, type Score, type ScoredAssignment } from '../term/scored-assignment.ts'
 import type { DeclaredDownload, DeclaredLabs, GradingDeclaration, RunInputs } from '../term/declaration.ts'
 import { findChangedInputs, type Reading } from './changed-inputs.ts'
+import { FileNotes } from './file-notes.ts'
 import { requireStudents } from './find-students.ts'
-import { hasGrades, importGrades } from './import-grades.ts'
+import { hasGrades, importGrades, noteGradeColumns } from './import-grades.ts'
 import type { ClassFile, Entry, ExamEntry, ImportedEntry, LabsEntry } from './read-class-file.ts'
 import { ClassRosters } from './read-rosters.ts'
 import { findUnlistedFiles } from './unlisted-files.ts'
@@ -41,11 +43,12 @@ class DeclarationReader {
   readonly #downloads: DeclaredDownload[] = []
   readonly #answers = new Map<string, readonly AnswersSource[]>()
   readonly #remarks: string[] = []
+  readonly #notes = new FileNotes()
 
   constructor(file: ClassFile, run: RunInputs) {
     this.#file = file
     this.#run = { ...run, earlier: run.earlier && withHeldInputs(run.earlier) }
-    this.#rosters = new ClassRosters(file, run.earlier)
+    this.#rosters = new ClassRosters(file, run.earlier, this.#notes)
   }
 
   async read(): Promise<GradingDeclaration> {
@@ -58,7 +61,7 @@ class DeclarationReader {
       const scored = followed.assignments.find(({ name }) => name === entry.name)
       assignments.push(entry.kind === 'labs' ? await this.#readLabs(entry) : this.#readScored(entry, scored!))
     }
-    const sheet = this.#readSheet('Term grade', this.#file.termRoster)
+    const sheet = this.#readSheet('Term grade', this.#file.termRoster, [termGradeName, letterGradeName])
     const lacksSheet = assignments.some((each) =>
       each.kind === 'labs' ? each.downloads.length > 0 && !each.settings.sheet : !each.sheet,
     )
@@ -78,10 +81,11 @@ class DeclarationReader {
       },
       key,
       dateOrder: this.#file.order,
+      classExport: this.#rosters.sheet,
       assignments: assignments.map((each) => keepHeldInputs(each, this.#rosters.students)),
       downloads: this.#downloads,
       answers: this.#answers,
-      remarks: [...this.#rosters.remarks, ...this.#remarks, ...followed.remarks],
+      remarks: [...this.#notes.describe(), ...this.#remarks, ...followed.remarks],
     }
   }
 
@@ -204,12 +208,12 @@ class DeclarationReader {
 
   #readScored(entry: ExamEntry | ImportedEntry, assignment: ScoredAssignment): ScoredAssignment {
     const scored = this.#readScores(entry, assignment)
-    const sheet = this.#readSheet(entry.name, entry.roster)
+    const sheet = this.#readSheet(entry.name, entry.roster, [entry.name])
     return { ...scored, ...(sheet && { sheet }) }
   }
 
-  #readSheet(label: string, reference: FileReference | undefined): ImportSheet | undefined {
-    const { sheet, remarks } = this.#rosters.forUpload(reference)
+  #readSheet(label: string, reference: FileReference | undefined, grades: readonly string[]): ImportSheet | undefined {
+    const { sheet, remarks } = this.#rosters.forUpload(reference, grades)
     this.#remarks.push(...remarks.map((remark) => `${label}: ${remark}`))
     return sheet
   }
@@ -229,6 +233,12 @@ class DeclarationReader {
       this.#noteMissing(entry, reference)
     }
     if (!hasFiles) return assignment
+    for (const reference of files.filter((each) => !missing.includes(each))) {
+      const { encoding } = this.#file
+      if (entry.kind === 'imported')
+        noteGradeColumns(this.#notes, reference, { entry, earlierNames: assignment.earlierNames ?? [] }, encoding)
+      else this.#notes.addColumns(reference, { unread: readAnswers({ file: reference.path, encoding }).unusedColumns })
+    }
     const read = { ...assignment, filledSources: this.#listFilledSources(entry, assignment, stored) }
     if (entry.kind === 'imported')
       return { ...read, ...importGrades(entry, this.#rosters, this.#file.encoding, assignment.earlierNames) }

@@ -11,6 +11,8 @@ import { readTable, type Table } from '../roster/read-table.ts'
 import { identityFields, isKnownColumn } from '../roster/roster-columns.ts'
 import { displayName, type Student } from '../roster/student.ts'
 import type { RowConflict, Score } from '../term/scored-assignment.ts'
+import { describeGradeFile } from './describe-grade-file.ts'
+import type { FileNotes } from './file-notes.ts'
 import { lookUpStudents, requireStudents } from './find-students.ts'
 import type { ImportedEntry } from './read-class-file.ts'
 import type { ClassRosters } from './read-rosters.ts'
@@ -72,6 +74,21 @@ export function hasGrades(reference: FileReference, options: ImportOptions, enco
   return readCells(reference, readGradeTable(reference, options.entry, encoding), options).length > 0
 }
 
+/** Records the results of {@link describeGradeFile}. */
+export function noteGradeColumns(
+  notes: FileNotes,
+  reference: FileReference,
+  options: Omit<ImportOptions, 'rosters'>,
+  encoding: string | undefined,
+): void {
+  const table = readGradeTable(reference, options.entry, encoding)
+  const names = findNameColumns(table)
+  const grades = findGradeColumn(reference, table, names, options)
+  const { use, remarks } = describeGradeFile(table, { names, grades }, options.entry)
+  notes.addColumns(reference, use)
+  notes.addRemarks(reference, remarks)
+}
+
 interface ImportOptions {
   readonly entry: ImportedEntry
   readonly rosters: Rosters
@@ -86,7 +103,10 @@ function readCells(reference: FileReference, table: Table, options: ImportOption
   return table.rows.flatMap(({ line, cells, hasExtraComma }) => {
     const cell = cleanCell(cells[gradeColumn]!)
     const names = nameColumns.map((i) => cleanCell(cells[i]!)).filter((name) => name !== '')
-    if (isBlank(cell) || names.includes('Points Possible')) return []
+    // Canvas has two rows of settings below its header.
+    const isSetting =
+      names.includes('Points Possible') || (names.length === 0 && /^(?:Manual Posting|Muted)$/.test(cell))
+    if (isBlank(cell) || isSetting) return []
     try {
       if (hasExtraComma) rejectSplitGrade(table, cells, gradeColumn)
       const points = parseGrade(cell, options.entry.outOf)
@@ -149,7 +169,7 @@ function findGradeColumn(
   { source }: FileReference,
   { header }: Table,
   nameColumns: readonly number[],
-  { entry: { name, column }, earlierNames }: ImportOptions,
+  { entry: { name, column }, earlierNames }: Omit<ImportOptions, 'rosters'>,
 ): number {
   const matching = (test: (normalized: string) => boolean): number[] =>
     header.flatMap((text, i) => (!nameColumns.includes(i) && test(normalizeHeader(text)) ? i : []))

@@ -1,15 +1,19 @@
 import { existsSync } from 'node:fs'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
 import { holdHandovers, identifyStudents } from '../history/identify-students.ts'
-import { classWideSheet, matchRows, overlayRoster } from '../roster/assignment-roster.ts'
+import { classWideSheet, matchRows, overlayRoster, withClassColumns } from '../roster/assignment-roster.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { columnKey, letterGradeName, termGradeName } from '../roster/named-columns.ts'
+import { isWorksheet } from '../roster/platform-sheets.ts'
 import { readRoster } from '../roster/read-roster.ts'
-import type { Roster, RosterOptions } from '../roster/roster.ts'
+import { columnPairs } from '../roster/roster-columns.ts'
+import { adviseOnUnreadColumns, type Roster, type RosterOptions } from '../roster/roster.ts'
 import { studentDeadline, displayName, type Student } from '../roster/student.ts'
 import type { DisputedExtension, StoredTerm } from '../term/assignment.ts'
+import type { FileNotes } from './file-notes.ts'
 import { requireStudents } from './find-students.ts'
 import type { ClassFile, Entry, LabsEntry } from './read-class-file.ts'
+import { describeLostGroups, describeOverruledColumns, describeUnusedDates } from './roster-remarks.ts'
 import { readExtension, withLine, type Entries, type FileReference } from './values.ts'
 import { asKey } from '../spell-option.ts'
 
@@ -17,18 +21,18 @@ import { asKey } from '../spell-option.ts'
 export class ClassRosters {
   /** The students of earlier rosters, latest first. */
   readonly remembered: readonly Student[]
-  /** Sentences for the instructor. */
-  readonly remarks: readonly string[]
   /** The `sheetAdvice` of every roster that has been read. */
   readonly sheetAdvice = new Set<string>()
   readonly #file: ClassFile
+  readonly #notes: FileNotes
   /** The class's roster, without anything that can only be true of one assignment. */
   #shared: Roster
   /** Whether the class's roster has submission times or deadlines. */
   readonly #hasDates: boolean
 
-  constructor(file: ClassFile, earlier: StoredTerm | undefined) {
+  constructor(file: ClassFile, earlier: StoredTerm | undefined, notes: FileNotes) {
     this.#file = file
+    this.#notes = notes
     const former = earlier?.history.formerStudents.map(({ student }) => student).reverse() ?? []
     this.remembered = [...(earlier?.settings.roster ?? []), ...former]
     const roster = this.#read(file.roster, { columns: file.columns })
@@ -36,7 +40,9 @@ export class ClassRosters {
     const students = identified.map(({ handedIn: _at, timeCell: _cell, status: _status, extension, ...student }) =>
       extension !== undefined && 'by' in extension ? { ...student, extension } : student,
     )
-    this.remarks = describeUnusedTimes(file, roster)
+    const ownRosters = file.assignments.flatMap((entry) => (entry.kind === 'labs' ? entry.rosters : []))
+    if (ownRosters.every(({ path }) => path !== file.roster.path))
+      notes.addRemarks(file.roster, describeUnusedDates(roster))
     this.#hasDates = roster.students.some(
       ({ handedIn, extension = {} }) => handedIn !== undefined || 'until' in extension,
     )
@@ -45,6 +51,10 @@ export class ClassRosters {
 
   get students(): readonly Student[] {
     return this.#shared.students
+  }
+
+  get sheet(): ImportSheet | undefined {
+    return this.#shared.sheet
   }
 
   /** Applies {@link holdHandovers} to the class's students. */
@@ -63,10 +73,35 @@ export class ClassRosters {
       const reference = findRosterFile(entry, download)
       if (reference === undefined) this.#checkClassDates(entry)
       const base = rosters.at(-1) ?? this.#shared
-      const own = reference && this.#readOwn(reference, entry)
-      rosters.push(own === undefined ? base : overlayRoster(base, own, { due: entry.due, zone: this.#file.zone }))
+      rosters.push(reference === undefined ? base : this.#applyOwn(base, reference, entry))
     }
     return (rosters.length > 0 ? rosters : [this.#shared]).map((roster) => this.#withEntry(roster, entry))
+  }
+
+  #applyOwn(base: Roster, reference: FileReference, entry: LabsEntry): Roster {
+    const roster = this.#overlay(base, this.#readOwn(reference, entry), reference, entry)
+    if (entry.groups === undefined) this.#notes.addRemarks(reference, describeLostGroups(base, roster))
+    if (reference.path === this.#file.roster.path) return roster
+    // Of the class's times and deadlines, only extra days apply here.
+    const inherited = this.#shared.timeProblems.filter(({ suspected }) => suspected === 'extension')
+    return { ...roster, timeProblems: [...inherited, ...roster.timeProblems] }
+  }
+
+  /** Records the remarks, and applies the top `columns` to the sheet that receives the grades in `labs`. */
+  #overlay(
+    base: Roster,
+    own: Roster,
+    reference: FileReference,
+    { labs, due }: Pick<LabsEntry, 'labs' | 'due'>,
+  ): Roster {
+    const { remarks, ...roster } = overlayRoster(base, own, { due, zone: this.#file.zone })
+    this.#notes.addRemarks(reference, remarks)
+    const { sheet: classSheet, gradeColumns } = this.#shared
+    if (!own.sheet || isWorksheet(own.sheet) || !classSheet) return { ...roster, remarks: [] }
+    const columns = gradeColumns.filter(([grade]) => labs.includes(grade))
+    const sheet = withClassColumns({ ...roster.sheet!, file: reference.source.text() }, classSheet, columns)
+    this.#notes.addRemarks(reference, describeOverruledColumns(own, sheet))
+    return { ...roster, remarks: [], sheet }
   }
 
   /** Compares the deadlines that each of these downloads' rosters would give by itself. */
@@ -109,7 +144,10 @@ export class ClassRosters {
    *
    * @param reference its own roster, such as Moodle's worksheet. Default: the class's.
    */
-  forUpload(reference: FileReference | undefined): { sheet: ImportSheet | undefined; remarks: readonly string[] } {
+  forUpload(
+    reference: FileReference | undefined,
+    grades: readonly string[],
+  ): { sheet: ImportSheet | undefined; remarks: readonly string[] } {
     if (reference === undefined) return { sheet: this.#shared.sheet, remarks: [] }
     const { path, source } = reference
     if (!existsSync(path))
@@ -121,24 +159,28 @@ export class ClassRosters {
         "Use Moodle's grading worksheet, or a grade export from Canvas, Brightspace, or Blackboard.",
       )
     }
-    const { sheet, remarks } = overlayRoster(this.#shared, own, { zone: this.#file.zone })
-    return { sheet: classWideSheet(sheet) ?? sheet, remarks }
+    const { sheet } = this.#overlay(this.#shared, own, reference, { labs: grades, due: null })
+    return { sheet: classWideSheet(sheet) ?? sheet, remarks: [] }
   }
 
-  #read({ path, source }: FileReference, options: RosterOptions): Roster {
+  /** Records the roster's remarks, and returns it without them. */
+  #read(reference: FileReference, options: RosterOptions): Roster {
+    const { path, source } = reference
     const { zone, order, encoding } = this.#file
     const otherGrades = listOtherGrades(this.#file)
     const roster = withLine(source, () =>
       readRoster(path, { ...options, zone, order, encoding, otherGrades, spell: asKey }),
     )
     if (roster.sheetAdvice !== undefined) this.sheetAdvice.add(roster.sheetAdvice)
-    return roster
+    this.#notes.addColumns(reference, { unread: roster.unreadColumns, advice: adviseOnUnreadColumns(asKey) })
+    this.#notes.addRemarks(reference, roster.remarks)
+    return { ...roster, remarks: [] }
   }
 
   #readOwn(reference: FileReference, { columns, due }: LabsEntry): Roster {
     const file = this.#file
     const inherited = reference.path === file.roster.path ? file.columns : undefined
-    const roster = this.#read(reference, { columns: columns ?? inherited, due })
+    const roster = this.#read(reference, { columns: mergeColumns(inherited, columns), due })
     const downloads = file.assignments
       .filter((entry) => entry.kind === 'labs')
       .flatMap((entry) => entry.submissions.filter((each) => findRosterFile(entry, each)?.path === reference.path))
@@ -176,15 +218,10 @@ function listOtherGrades({ assignments }: ClassFile): Map<string, string> {
   return grades.has('letter') ? grades : grades.set('letter', letterGradeName)
 }
 
-function describeUnusedTimes({ roster, assignments }: ClassFile, { students }: Roster): string[] {
-  const typed = students.filter(({ handedIn, timeCell }) => handedIn !== undefined && !timeCell?.isExported)
-  const isUsed = assignments.some(
-    (each) => each.kind === 'labs' && each.rosters.some(({ path }) => path === roster.path),
-  )
-  if (typed.length === 0 || isUsed) return []
-  return [
-    `Not using the submission times in the class's roster, ${roster.source.text()}. Put them in an assignment's "roster".`,
-  ]
+/** The assignment's header for a field replaces the class's. */
+function mergeColumns(...all: (string | undefined)[]): string {
+  const pairs = new Map(all.flatMap((text = '') => columnPairs(text)).map(({ key, name }) => [key, name]))
+  return Array.from(pairs, (pair) => pair.join('=')).join()
 }
 
 function listsStudents(entry: Entry): boolean {

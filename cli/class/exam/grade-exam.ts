@@ -78,9 +78,6 @@ export function gradeExam(
       `${exam.name}: There are no "why" points for ${formatNames(withoutWhy)}, so only their other answers count.`,
     )
   }
-  for (const { file, unusedColumns } of files) {
-    if (unusedColumns.length > 0) results.notes.push(`Ignored these columns in ${file}: ${formatNames(unusedColumns)}.`)
-  }
   return results
 }
 

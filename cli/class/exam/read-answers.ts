@@ -5,6 +5,7 @@ import { headersFor, normalizeHeader } from '../roster/column-names.ts'
 import { readCsvText } from '../roster/read-csv-text.ts'
 import { readTable } from '../roster/read-table.ts'
 import { identityFields } from '../roster/roster-columns.ts'
+import { listUnreadColumns } from '../roster/unread-columns.ts'
 import { questionsPerSheet } from './sheet.ts'
 
 export interface AnswersSource {
@@ -62,8 +63,8 @@ export function readAnswers({ file, encoding }: AnswersSource): AnswersFile {
       why: read('why')[0] ?? '',
     }
   })
-  const isUnused = (i: number): boolean => meanings[i] === undefined && table.rows.some(({ cells }) => cells[i] !== '')
-  return { file, rows: rows.filter(isFilled), unusedColumns: table.header.filter((_, i) => isUnused(i)) }
+  const used = meanings.flatMap((meaning, i) => (meaning === undefined ? [] : i))
+  return { file, rows: rows.filter(isFilled), unusedColumns: listUnreadColumns(table, used) }
 }
 
 function isFilled({ answers, why }: AnswerRow): boolean {

@@ -5,14 +5,16 @@ import { readKey } from '../../grading/key.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
 import { inputRequiredError, UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
+import { describeColumns } from '../class-file/file-notes.ts'
 import type { GradingRequest } from '../grade-options.ts'
 import { identifyStudents } from '../history/identify-students.ts'
 import { OwnedFiles } from '../outputs/owned-files.ts'
 import { checkEncoding, checkZone, parseDateOption, parseDateOrder, parseLabList } from '../parse-options.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
 import { readRoster } from '../roster/read-roster.ts'
-import type { Roster, RosterOptions } from '../roster/roster.ts'
+import { adviseOnUnreadColumns, type Roster, type RosterOptions } from '../roster/roster.ts'
 import { parseLateRule } from '../grades/late-rule.ts'
+import { asFlag } from '../spell-option.ts'
 import { findUngraded } from '../submissions/other-work.ts'
 import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { GradingDeclaration, RunInputs } from '../term/declaration.ts'
@@ -60,6 +62,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
     if (flags.due === undefined) confirmSavedDeadline(download, routing, request)
     if (flags.labs === undefined && labsSpecified) confirmSavedLabs(download, earlier)
   }
+  const unread = describeColumns([{ unread: roster?.unreadColumns ?? [], advice: adviseOnUnreadColumns(asFlag) }])
   return {
     earlier: renamed,
     settings: {
@@ -80,6 +83,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
     remarks: [
       ...describeDeadlines(earlier, routing, zone),
       ...remarks,
+      ...unread.map((line) => `${request.roster}: ${line}`),
       ...(roster?.sheetAdvice ? [roster.sheetAdvice] : []),
     ],
   }

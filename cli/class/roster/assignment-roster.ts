@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { formatNames } from '../../shared/format-names.ts'
 import { matchRosters } from '../history/match-rosters.ts'
 import { formerRows, withPastOf } from './identity.ts'
-import type { ImportSheet } from './import-sheet.ts'
+import { findSame, headersOf, type ImportSheet } from './import-sheet.ts'
 import { isSameAssignment } from './moodle-worksheet.ts'
+import type { ChosenColumns } from './named-columns.ts'
 import { isWorksheet } from './platform-sheets.ts'
 import type { TimeOptions } from './roster-times.ts'
 import type { Roster } from './roster.ts'
@@ -33,7 +34,7 @@ export function classWideSheet(sheet: ImportSheet | undefined): ImportSheet | un
 
 /**
  * Applies a download's own roster, such as Moodle's worksheet, to the class's students, who keep their IDs. A student
- * with an extension in both rosters gets the longer one.
+ * with an extension in both rosters gets the longer one. The remarks and problems are those of the download's roster.
  */
 export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zone }: TimeOptions): Roster {
   const rows = matchRows(classRoster.students, own.students)
@@ -67,6 +68,20 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
       ? withEarlierRows({ ...sheet, rows: rekey(sheet.rows), entries: rekey(sheet.entries ?? []) }, classRoster.sheet)
       : classRoster.sheet,
   }
+}
+
+/**
+ * Applies the class's choice of grade columns to an assignment's own export. Returns the class's export instead if the
+ * assignment's lacks one of them, or has no grade columns at all, as when its names were copied into a file of times.
+ */
+export function withClassColumns(own: ImportSheet, classSheet: ImportSheet, columns: ChosenColumns): ImportSheet {
+  const chosen = columns.flatMap(([grade, header]) => {
+    const [same] = findSame(headersOf(own), header)
+    return same === undefined ? [] : [[grade, same] as const]
+  })
+  if (chosen.length < columns.length || own.marks.length === 0) return classSheet
+  const others = (own.chosen ?? []).filter(([name]) => !columns.some(([grade]) => grade === name))
+  return columns.length === 0 ? own : { ...own, chosen: [...chosen, ...others] }
 }
 
 /**

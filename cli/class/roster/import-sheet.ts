@@ -1,10 +1,12 @@
-import { claimColumn, letterGradeName, type ChosenColumns } from './named-columns.ts'
+import { claimColumn, columnTitle, letterGradeName, type ChosenColumns } from './named-columns.ts'
 import type { Table, TableRow } from './read-table.ts'
 import { detectFormat } from './platform-sheets.ts'
 
 /** A platform's gradebook export, which we fill in for reimport. Stored as JSON, so the field names must not change. */
 export interface ImportSheet {
   readonly platform: string
+  /** Set if it's an assignment's own export of the whole gradebook. It's the path as the class file spells it. */
+  readonly file?: string
   /** The headers of the columns that we write back unchanged. */
   readonly header: readonly string[]
   /** Each student's cells in the columns that we write back unchanged. */
@@ -83,4 +85,18 @@ export function importSheetOf(
     ...(format.usesScale?.({ header, rows }) === true && { usesScale: true }),
     ...(chosen.length === 0 ? {} : { chosen }),
   }
+}
+
+/** A column keeps its ID when it's renamed. Brightspace exports no IDs, and our own column has none until it's imported. */
+export function findSame(headers: readonly string[], header: string): string[] {
+  const keyOf = idOf(header) === undefined ? columnTitle : idOf
+  return headers.includes(header) ? [header] : headers.filter((each) => keyOf(each) === keyOf(header))
+}
+
+export function idOf(header: string): string | undefined {
+  return /(?:\(\d+\)|\|\d+)$/.exec(header)?.[0]
+}
+
+export function headersOf({ marks }: ImportSheet): string[] {
+  return marks.map(({ name }) => name)
 }

@@ -32,6 +32,12 @@ export function namedLabs(header: string, labs: readonly Manifest[], assignment:
   return consistsOf(title, [...names, ...phrases]) ? mentionedLabs(header, labs) : []
 }
 
+/** Whether a header has the lab's topic or the assignment's name, rather than only a number. */
+export function hasWordsOf(header: string, lab: Manifest, assignment?: string): boolean {
+  const phrases = [...topicsOf(lab), ...(assignment === undefined ? [] : [toPhrase(assignment)])]
+  return phrases.some((phrase) => toPhrase(columnTitle(header)).includes(phrase))
+}
+
 function topicsOf({ id, title }: Manifest): string[] {
   return [topicOf(id), title.split(':', 1)[0]!].map(toPhrase)
 }

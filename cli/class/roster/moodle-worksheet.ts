@@ -16,6 +16,8 @@ export interface Worksheet {
    * deadline from them.
    */
   readonly end: number
+  /** The last column that Moodle wrote, if we know its header. */
+  readonly last: number | undefined
 }
 
 /** The status labels from Moodle's language packs, whose wording varies between versions. */
@@ -88,7 +90,7 @@ const statuses = new Map(
 
 /** Recognizes a grading worksheet by its headers or, in a language that we don't know, by its cells. */
 export function worksheetOf({ header, rows }: Table): Worksheet | undefined {
-  const named = (meaning: 'statusHeader' | 'dueHeader' | 'graded' | 'most'): number | undefined =>
+  const named = (meaning: 'statusHeader' | 'dueHeader' | 'graded' | 'most' | 'comments'): number | undefined =>
     columnWhere((i) => headersFor(meaning).includes(normalizeHeader(header[i]!)))
   const columnWhere = (test: (column: number) => boolean): number | undefined => [...header.keys()].find(test)
   const allCellsMatch = (column: number, pattern: RegExp): boolean =>
@@ -100,7 +102,7 @@ export function worksheetOf({ header, rows }: Table): Worksheet | undefined {
   const end = named('most') ?? maxGrade ?? named('graded')!
   const status =
     named('statusHeader') ?? columnWhere((i) => i < end && rows.some(({ cells }) => hasDatedNote(cells[i]!)))
-  return { status, due: named('dueHeader'), end }
+  return { status, due: named('dueHeader'), end, last: named('comments') ?? named('graded') }
 }
 
 /** Recognizes Moodle's Grades > Export by its last column, which in any language has the download's Unix time. */

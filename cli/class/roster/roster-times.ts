@@ -23,6 +23,8 @@ export interface TimeProblem {
   readonly about: 'submission time' | 'deadline' | 'status' | 'column'
   /** The affected student's ID. Absent if the problem affects a whole column or is only a warning. */
   readonly student?: string
+  /** Set if we suspect that a column that we don't read has this field. */
+  readonly suspected?: 'extension' | 'due' | 'handed_in'
   /** The possible timestamps for an ambiguous time, if we know them. */
   readonly candidates?: readonly number[] | undefined
   readonly failure: CliError
@@ -107,11 +109,15 @@ export class RosterTimes {
     }
   }
 
-  /** Looks for problems that only show up across a whole column. Returns remarks for the instructor. */
-  checkColumns(rows: readonly TableRow[]): string[] {
+  hasTypedDeadline({ extension }: Student, row: TableRow): boolean {
+    const isTyped = this.#worksheet === undefined || !isBlank(this.#cell(row, 'extension'))
+    return isTyped && extension !== undefined && 'until' in extension
+  }
+
+  /** Looks for problems that only show up across a whole column. */
+  checkColumns(rows: readonly TableRow[]): void {
     this.#checkDueDates(rows)
     const mapped = [...this.#columns.values()].flat()
-    const remarks: string[] = []
     for (const [column, name] of this.#table.header.entries()) {
       if (mapped.includes(column)) continue
       const cells = rows.map((row) => cleanCell(row.cells[column]!)).filter((cell) => !isBlank(cell))
@@ -122,20 +128,9 @@ export class RosterTimes {
           `The column "${safeLine(name)}" in ${this.#file} may contain ${description}, such as "${safeLine(cells[0]!)}", but Peerlab isn't reading it.`,
           `Name the column with the ${description}, as in ${this.#choose(meaning, name)}, or use ${this.#choose(meaning, '')} if there is none.`,
         )
-        this.problems.push({ about: 'column', failure })
-      } else if (normalizeHeader(name) === 'handed in' && cells.length > 0 && this.#columns.has('handed_in')) {
-        remarks.push(`Ignoring the column "${name}". To use its times, set ${this.#choose('handed_in', name)}.`)
-      } else if (
-        deadlineHeader.test(normalizeHeader(name)) &&
-        !this.#columns.has('extension') &&
-        remarks.length === 0
-      ) {
-        remarks.push(
-          `Ignoring the column "${name}". If it contains extensions, use ${this.#choose('extension', name)}.`,
-        )
+        this.problems.push({ about: 'column', suspected: meaning, failure })
       }
     }
-    return remarks
   }
 
   /** Spells the option that maps a field to a header. An empty header means that there's no such column. */
@@ -143,7 +138,7 @@ export class RosterTimes {
     return this.#spell('columns', { [field]: safeLine(header) })
   }
 
-  #guessField(column: number, cells: readonly string[]): 'extension' | 'due' | 'handed_in' | undefined {
+  #guessField(column: number, cells: readonly string[]): TimeProblem['suspected'] {
     const header = normalizeHeader(this.#table.header[column]!)
     const isDate = (cell: string): boolean => parseDate(cell, undefined) !== undefined
     const differsFromDue = (cell: string): boolean =>

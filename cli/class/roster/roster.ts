@@ -2,11 +2,12 @@ import { UsageError } from '../../shared/failure.ts'
 import { cleanCell, isBlank, trailingNumber } from './cells.ts'
 import { meansNew } from './identity.ts'
 import { importSheetOf, type ImportSheet } from './import-sheet.ts'
+import type { ChosenColumns } from './named-columns.ts'
 import { isGradebookExport } from './moodle-worksheet.ts'
 import { nameKey } from './name-keys.ts'
 import { detectFormat } from './platform-sheets.ts'
 import { formatCount } from '../../shared/format.ts'
-import { headersFor, normalizeHeader, type RosterField } from './column-names.ts'
+import { normalizeHeader, type RosterField } from './column-names.ts'
 import { readTable, type Table, type TableRow } from './read-table.ts'
 import {
   columnPairs,
@@ -19,6 +20,7 @@ import {
 } from './roster-columns.ts'
 import { RosterTimes, type TimeOptions, type TimeProblem } from './roster-times.ts'
 import { studentWithId, type Student } from './student.ts'
+import { listUnreadColumns } from './unread-columns.ts'
 import { asFlag, type SpellOption } from '../spell-option.ts'
 
 export interface Roster {
@@ -30,6 +32,12 @@ export interface Roster {
   readonly aliases: ReadonlyMap<string, readonly string[]>
   /** Notes for the instructor about how the roster was interpreted. */
   readonly remarks: readonly string[]
+  /** Names the filled columns that are neither a field's nor a platform's. They can only supply aliases. */
+  readonly unreadColumns: readonly string[]
+  /** The grade columns that the options name. */
+  readonly gradeColumns: ChosenColumns
+  /** The students whose deadline is a date that the instructor entered. */
+  readonly typedDeadlines: readonly Student[]
   readonly timeProblems: readonly TimeProblem[]
   /** The number of timestamps that were read as UTC because no time zone was given in the cell or in the options. */
   readonly withoutZone: number
@@ -55,6 +63,10 @@ export interface RosterOptions extends TimeOptions, ColumnOptions {
 }
 
 export const rosterFormatHint = 'Use a CSV file with a header row such as "id,name,email,group,extension".'
+
+export function adviseOnUnreadColumns(spell: SpellOption): string {
+  return `To read one as group, extension, or handed_in, map it, as in ${spell('columns', { group: '<its header>' })}.`
+}
 
 export function parseRoster(text: string, file: string, options: RosterOptions = {}): Roster {
   const mappedHeaders = columnPairs(options.columns ?? '').map(({ name }) => name)
@@ -85,8 +97,7 @@ class RosterParser {
   readonly #table: Table
   readonly #columns: ColumnMap
   readonly #times: RosterTimes
-  readonly #spell: SpellOption
-  readonly #labColumns: readonly (readonly [lab: string, column: string])[]
+  readonly #labColumns: ChosenColumns
   readonly #otherGrades: readonly string[]
   /** The index of the column with the platform's numeric user IDs. */
   readonly #platformIdColumn: number | undefined
@@ -99,11 +110,10 @@ class RosterParser {
   #duplicateRows = 0
 
   constructor(table: Table, file: string, options: RosterOptions) {
-    this.#spell = options.spell ?? asFlag
     this.#file = file
     this.#table = table
     const { meanings, labs: labColumns } = parseColumnOverrides(options.columns ?? '', table.header, file, options)
-    this.#columns = mapColumns(table.header, file, meanings, this.#spell)
+    this.#columns = mapColumns(table.header, file, meanings, options.spell ?? asFlag)
     this.#labColumns = labColumns
     this.#otherGrades = [...(options.otherGrades?.values() ?? [])]
     this.#platformIdColumn = detectFormat(table.header)?.findIdColumn?.(table.header)
@@ -123,20 +133,25 @@ class RosterParser {
     }
     const usesOurTimeColumn = this.#table.header.some((name) => normalizeHeader(name) === 'handed in')
     const students = [...found.values()].map(({ student }) => student)
-    const timeRemarks = this.#times.checkColumns(rows)
+    this.#times.checkColumns(rows)
     const { withoutZone, problems: timeProblems } = this.#times
     const rowsById = new Map([...found].map(([id, { row }]) => [id, row]))
     const mapped = new Set([...this.#columns.values()].flat())
+    const sheet = importSheetOf(this.#table, rowsById, this.#labColumns, this.#otherGrades)
+    const gradeColumns = sheet?.marks.map(({ name }) => this.#table.header.indexOf(name)) ?? []
     return {
       students,
       others: this.#staffRows.map((row) => this.#personIn(row, `line ${row.line}`)),
       aliases: findAliases(rowsById, (column) => !mapped.has(column)),
-      remarks: [...this.#remarks(mapped), ...timeRemarks],
+      remarks: this.#remarks(),
+      unreadColumns: listUnreadColumns(this.#table, [...mapped, ...gradeColumns], rows),
+      gradeColumns: this.#labColumns,
+      typedDeadlines: students.filter((student) => this.#times.hasTypedDeadline(student, rowsById.get(student.id)!)),
       timeProblems,
       withoutZone,
       lacksZone: !usesOurTimeColumn && students.some(({ handedIn }) => handedIn !== undefined) && withoutZone > 0,
       hasDeadlines: this.#times.hasDeadlines,
-      sheet: importSheetOf(this.#table, rowsById, this.#labColumns, this.#otherGrades),
+      sheet,
       ...(isGradebookExport(this.#table) && {
         sheetAdvice:
           `Ignoring the grades in ${this.#file}, because it's an export of Moodle's gradebook. ` +
@@ -228,9 +243,7 @@ class RosterParser {
     return false
   }
 
-  #remarks(mapped: ReadonlySet<number>): string[] {
-    const groups = new RegExp(` (?:group|${headersFor('groups').join('|')}) `)
-    const unread = this.#table.header.find((name, i) => !mapped.has(i) && groups.test(` ${normalizeHeader(name)} `))
+  #remarks(): string[] {
     const remarks: string[] = []
     if (this.#duplicateRows > 0) {
       const duplicates = formatCount(this.#duplicateRows, 'duplicate rows')
@@ -238,10 +251,6 @@ class RosterParser {
     }
     if (this.#skippedRows.length > 0)
       remarks.push(`Ignoring roster rows that aren't students: ${this.#skippedRows.join(', ')}.`)
-    if (unread !== undefined && !this.#columns.has('group')) {
-      const option = this.#spell('columns', { group: unread })
-      remarks.push(`Ignoring the column "${unread}". If each group submits as a team, use ${option}.`)
-    }
     return remarks
   }
 

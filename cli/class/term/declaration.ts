@@ -5,6 +5,7 @@ import type { YamlValue } from '../../shared/yaml-file.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
 import type { DownloadOptions, ReadDownload } from '../read-download.ts'
+import type { ImportSheet } from '../roster/import-sheet.ts'
 import type { DayOrder } from '../roster/timestamps.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { AssignmentRules, LabAssignment, StoredTerm, SubmissionIndex } from './assignment.ts'
@@ -40,6 +41,8 @@ export interface DeclaredLabs extends Omit<LabAssignment, 'settings'> {
 export interface GradingDeclaration extends Declaration<Omit<DeclaredSettings, 'shard' | 'gradedWith'>> {
   readonly key: Key | undefined
   readonly dateOrder: DayOrder | undefined
+  /** Set if the class file's top roster is an export of a platform's whole gradebook. */
+  readonly classExport?: ImportSheet | undefined
   readonly downloads: readonly DeclaredDownload[]
   /** The answers files, by the name of their exam. An exam is listed once one of its files exists. */
   readonly answers: ReadonlyMap<string, readonly AnswersSource[]>

@@ -29,7 +29,7 @@ async function collect(files: string[] | Record<string, string>, roster?: string
 
 it("a submission from a staff account is skipped with a notice, and a lab that no student worked on isn't graded", async () => {
   const paths = ['ann', 'bob', 'tom', 'x'].map((name) => `${name}/gossip.ts`)
-  const all = await collect([...paths, 'tom/next.ts'], 'login,role,Teams\nann,,\nbob,,\ntom,Teacher,')
+  const all = await collect([...paths, 'tom/next.ts'], 'login,role\nann,\nbob,\ntom,Teacher')
   expect(all).toMatchObject({ labs: [gossip.id], submissions: ['ann', 'bob', 'x'], warning: undefined })
   expect(all.owners).toEqual([
     ['ann', ['ann']],
@@ -38,7 +38,7 @@ it("a submission from a staff account is skipped with a notice, and a lab that n
   expect(all.unsure).toEqual([['x', []]])
   expect(all.returns).toEqual(all.submissions.map((name) => [name, `${name}/`]))
   expect(all.labSubmissions.map(({ lab }) => lab)).toEqual([gossip.id, gossip.id, gossip.id])
-  expect(all.summary.join('\n')).toMatch(/staff and test accounts: tom\.\n[^]*Ignoring the column "Teams"/)
+  expect(all.summary.join('\n')).toMatch(/staff and test accounts: tom\.\n/)
   expect(all).not.toHaveProperty('sheet')
 })
 

@@ -89,7 +89,7 @@ describe('a misspelled header', () => {
 
   it('a column whose header looks like a typo is ignored if the correctly spelled header also exists or its header is a real word', () => {
     expect(first('id,group,groop\n1,red,\n').group).toBe('red')
-    expect(read('id,groups\n1,Monday\n').remarks).toEqual([expect.stringContaining('Ignoring the column "groups"')])
+    expect(read('id,groups\n1,Monday\n').unreadColumns).toEqual(['"groups"'])
   })
 })
 

@@ -1,0 +1,53 @@
+import type { FileReference } from './values.ts'
+
+/** How one reading of a CSV file used its columns. */
+export interface ColumnUse {
+  /** The labels of the filled columns that it didn't use. */
+  readonly unread: readonly string[]
+  /** How to use one of those. */
+  readonly advice?: string
+  /** The label of the column that grades came from. */
+  readonly grades?: string | undefined
+}
+
+interface Notes {
+  readonly name: string
+  readonly uses: ColumnUse[]
+  readonly remarks: Set<string>
+}
+
+/** Collects the notes on the instructor's files, so that each appears once, however many assignments read the file. */
+export class FileNotes {
+  readonly #byPath = new Map<string, Notes>()
+
+  addColumns(file: FileReference, use: ColumnUse): void {
+    this.#notesOn(file).uses.push(use)
+  }
+
+  addRemarks(file: FileReference, remarks: readonly string[]): void {
+    for (const remark of remarks) this.#notesOn(file).remarks.add(remark)
+  }
+
+  describe(): string[] {
+    return [...this.#byPath.values()].flatMap(({ name, uses, remarks }) =>
+      [...describeColumns(uses), ...remarks].map((line) => `${name}: ${line}`),
+    )
+  }
+
+  #notesOn({ path, source }: FileReference): Notes {
+    if (!this.#byPath.has(path)) this.#byPath.set(path, { name: source.text(), uses: [], remarks: new Set() })
+    return this.#byPath.get(path)!
+  }
+}
+
+/** Returns at most one line. A column only counts as unread if no reading of the file has used it. */
+export function describeColumns(uses: readonly ColumnUse[]): string[] {
+  const { unread: candidates, advice = '' } = uses.at(-1)!
+  const unread = candidates.filter((label) => uses.every((use) => use.unread.includes(label)))
+  const grades = [...new Set(uses.flatMap((use) => use.grades ?? []))]
+  const sentences = [
+    grades.length > 0 && `Reading the grades from ${grades.join(', ')}.`,
+    unread.length > 0 && `Not reading ${unread.join(', ')}. ${advice}`.trim(),
+  ].filter(Boolean)
+  return sentences.length === 0 ? [] : [sentences.join(' ')]
+}
