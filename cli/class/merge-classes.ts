@@ -121,7 +121,11 @@ function continueClass(earlier: StoredTerm | undefined, copies: readonly Shard[]
 function addShards(earlier: StoredTerm | undefined, shards: readonly Shard[], target: string): Base {
   const combined = combineShards(shards)
   const declaration = declareFromShards(combined, earlier, target)
-  const { term, question } = chooseColumns(buildTerm(declaration), declaration.earlier)
+  const { term, question, remarks } = chooseColumns(
+    buildTerm(declaration),
+    declaration.earlier,
+    combined.settings.sheet,
+  )
   if (question !== undefined)
     throw inputRequiredError(
       question.message,
@@ -131,7 +135,7 @@ function addShards(earlier: StoredTerm | undefined, shards: readonly Shard[], ta
     term,
     graded: shards,
     summary: `${formatCount(combined.work.length, 'lab submissions')} from ${formatCount(shards.length, 'shards')}`,
-    remarks: [...historyNotes(term, target), ...declaration.remarks],
+    remarks: [...historyNotes(term, target), ...declaration.remarks, ...remarks],
   }
 }
 

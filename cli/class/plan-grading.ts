@@ -96,14 +96,15 @@ export async function planGrading(
   }
   const timeEditor = new TimeEditor(parseTimeEdits(request, declaration))
   const built = buildTerm({ ...declaration, settings, editTimes: (own) => timeEditor.apply(own) })
-  const remarks = [...declaration.remarks, ...timeEditor.describe()]
   const manifests = readManifests()
     .filter(({ id }) => built.settings.labs.includes(id))
     .map((manifest) => atRevision(manifest, revisions))
-  const { term, question } = chooseColumns(
+  const { term, question, ...chosen } = chooseColumns(
     { ...built, labSubmissions: withDigests(built, manifests) },
     declaration.earlier,
+    declaration.classExport,
   )
+  const remarks = [...declaration.remarks, ...chosen.remarks, ...timeEditor.describe()]
   const provisional = gradeAssignments(term, () => undefined)
   const check = checkDownloads(declaration, term, provisional)
   const summary = [

@@ -41,6 +41,8 @@ export interface ClassSettings {
    * own is for the term grade, if it has one.
    */
   readonly sheet?: ImportSheet
+  /** The platform's columns that have appeared while one that our import creates has been missing. */
+  readonly newColumns?: readonly string[] | undefined
   /** Unmatched submissions, with the IDs of the students that each might belong to. Absent in earlier releases. */
   readonly unsure?: readonly (readonly [submission: string, ids: readonly string[]])[]
   /** Whether the instructor used --anyway, which treats ambiguous work as not submitted. */

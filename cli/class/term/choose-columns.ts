@@ -1,29 +1,29 @@
 /** Chooses the platform's column for each of a term's grades. Everything else only looks up that choice. */
 import type { CliError } from '../../shared/failure.ts'
-import type { ImportSheet } from '../roster/import-sheet.ts'
+import { headersOf, type ImportSheet } from '../roster/import-sheet.ts'
 import { isSameAssignment } from '../roster/moodle-worksheet.ts'
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
 import type { Assignment, StoredTerm } from './assignment.ts'
-import { ColumnChooser, type Answer, type ColumnHistory, type Owner } from './column-chooser.ts'
+import { ColumnChooser, type Choice, type ColumnHistory, type Owner } from './column-chooser.ts'
 import { askAboutColumns } from './column-questions.ts'
-
-interface Choice extends Answer {
-  readonly owner: Owner
-  readonly grade: string
-}
+import { compareExports } from './compare-exports.ts'
+import { trackNewColumns } from './new-columns.ts'
 
 /**
  * Sets `targets` in each of the term's sheets, or returns a question and removes it from the sheets in question.
  *
  * @param earlier the class before its rosters were read again. Default: they're the same ones.
+ * @param classExport the class's roster, to compare with the assignments' own exports. Default: don't compare them.
  */
 export function chooseColumns<Term extends StoredTerm>(
   term: Term,
   earlier: StoredTerm = term,
-): { term: Term; question: CliError | undefined } {
+  classExport?: ImportSheet,
+): { term: Term; question: CliError | undefined; remarks: readonly string[] } {
   const owners = listOwners(term)
-  const chooser = new ColumnChooser(owners, { ...readHistory(earlier), isNewExport: earlier !== term })
+  const history = { ...readHistory(earlier), isNewExport: earlier !== term }
+  const chooser = new ColumnChooser(owners, history)
   const all = owners.flatMap((owner) =>
     owner.grades.map((grade) => ({ owner, grade, ...chooser.choose(owner, grade) })),
   )
@@ -41,15 +41,21 @@ export function chooseColumns<Term extends StoredTerm>(
     if (sheet === undefined) return each
     return { ...each, settings: { ...each.settings, sheet: withTargets(sheet, hasTermGrade ? each : undefined) } }
   })
-  const settings = { ...term.settings, ...(classSheet && { sheet: withTargets(classSheet) }) }
+  const { newColumns, remarks } = trackNewColumns(choices, history, term, earlier)
+  const settings = { ...term.settings, ...(classSheet && { sheet: withTargets(classSheet) }), newColumns }
   const questions = choices.flatMap(({ question }) => question ?? [])
-  return { term: { ...term, assignments, settings }, question: askAboutColumns(questions, term) }
+  const compared = classExport && compareExports(choices, classExport, chooser, term)
+  return {
+    term: { ...term, assignments, settings },
+    question: askAboutColumns(questions, term) ?? compared?.question,
+    remarks: [...remarks, ...(compared?.remarks ?? [])],
+  }
 }
 
 /** Like {@link chooseColumns} for a stored class, which only lacks its columns if an earlier release graded it last. */
 export function withStoredColumns(term: StoredTerm): ReturnType<typeof chooseColumns<StoredTerm>> {
   const hasColumns = listOwners(term).every(({ sheet }) => sheet.targets !== undefined)
-  return hasColumns ? { term, question: undefined } : chooseColumns(term)
+  return hasColumns ? { term, question: undefined, remarks: [] } : chooseColumns(term)
 }
 
 function listOwners({ settings, assignments }: StoredTerm): Owner[] {
@@ -72,7 +78,7 @@ function readHistory(earlier: StoredTerm): Omit<ColumnHistory, 'isNewExport'> {
     .flatMap(({ targets = [] }) => targets)
     .flatMap(([lab, column]) => (earlier.settings.labs.includes(lab) ? { column, labs: [lab] } : []))
   const distinct = new Map(records.map((each) => [`${each.labs.join()} ${each.column}`, each]))
-  const headers = sheets.flatMap(({ marks }) => marks.map(({ name }) => name))
+  const headers = sheets.flatMap(headersOf)
   return { written: [...distinct.values(), ...chosen], headers }
 }
 

@@ -1,9 +1,9 @@
 /** Finds one grade's column on the platform: the instructor's choice, or the one that we last wrote, or else by its title. */
 import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import type { ExportedGrades } from '../history/history.ts'
-import type { ImportSheet } from '../roster/import-sheet.ts'
-import { mentionedLabs, namedLabs } from '../roster/lab-titles.ts'
-import { claimColumn, columnTitle, formerGradeName } from '../roster/named-columns.ts'
+import { findSame, headersOf, idOf, type ImportSheet } from '../roster/import-sheet.ts'
+import { hasWordsOf, mentionedLabs, namedLabs } from '../roster/lab-titles.ts'
+import { claimColumn, formerGradeName } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
 import { readCell } from '../roster/read-cell.ts'
 import type { Assignment } from './assignment.ts'
@@ -21,6 +21,11 @@ export interface Answer {
   /** Absent if the import creates a column, or if there's a question. */
   readonly header?: string | undefined
   readonly question?: ColumnQuestion
+}
+
+export interface Choice extends Answer {
+  readonly owner: Owner
+  readonly grade: string
 }
 
 /** What earlier runs show about the columns. */
@@ -69,7 +74,7 @@ export class ColumnChooser {
   /** Returns undefined if the instructor has given that column to another grade. */
   #keep(owner: Owner, grade: string, written: string): Answer | undefined {
     const { sheet } = owner
-    const same = findSame(sheet, written)
+    const same = findSame(headersOf(sheet), written)
     if (same.some((header) => this.#listChosenByOthers(owner).includes(header))) return undefined
     if (same.length === 1) return { header: same[0] }
     if (same.length > 1) return { question: { kind: 'unclear', grade, sheet, candidates: same } }
@@ -93,7 +98,11 @@ export class ColumnChooser {
     const labs = this.#manifests.filter(({ id }) => grades.includes(id))
     const named = headers.filter((header) => namedLabs(header, labs, assignment?.name).includes(grade))
     const mentions = headers.filter((header) => this.#labsIn(header, grades).includes(grade))
-    const [only, ...others] = named.length > 0 ? named : mentions
+    // A course may number its labs differently, so a title that only has our number doesn't beat one with the topic.
+    const lab = labs.find(({ id }) => id === grade)!
+    const isByNumber = named.every((header) => !hasWordsOf(header, lab, assignment?.name))
+    const rivals = isByNumber ? mentions.filter((header) => hasWordsOf(header, lab)) : []
+    const [only, ...others] = named.length > 0 ? [...rivals, ...named] : mentions
     if (only === undefined) return undefined
     if (others.length === 0 && (named.length > 0 || canTake(only))) return { header: only }
     // We suggest the first candidate, and the instructor's own name for the assignment is the better clue.
@@ -126,7 +135,7 @@ export class ColumnChooser {
     if (isWorksheet(sheet)) return headersOf(sheet)
     const held = this.#history.written
       .filter(({ labs }) => !labs.some((grade) => this.#isLab(grade)))
-      .flatMap(({ column }) => findSame(sheet, column))
+      .flatMap(({ column }) => findSame(headersOf(sheet), column))
     const taken = [...held, ...this.#listChosenByOthers(owner)]
     return headersOf(sheet).filter((header) => !taken.includes(header))
   }
@@ -142,22 +151,7 @@ export class ColumnChooser {
   }
 }
 
-/** A column keeps its ID when it's renamed. Brightspace exports no IDs, and our own column has none until it's imported. */
-function findSame(sheet: ImportSheet, header: string): string[] {
-  const keyOf = idOf(header) === undefined ? columnTitle : idOf
-  const headers = headersOf(sheet)
-  return headers.includes(header) ? [header] : headers.filter((each) => keyOf(each) === keyOf(header))
-}
-
-function idOf(header: string): string | undefined {
-  return /(?:\(\d+\)|\|\d+)$/.exec(header)?.[0]
-}
-
-function headersOf({ marks }: ImportSheet): string[] {
-  return marks.map(({ name }) => name)
-}
-
-function hasNumbers(sheet: ImportSheet, header: string): boolean {
-  const column = sheet.marks.find(({ name }) => name === header)!
-  return sheet.rows.some(([student]) => readCell(sheet, column, student).meaning === 'number')
+export function hasNumbers(sheet: ImportSheet, header: string): boolean {
+  const column = sheet.marks.find(({ name }) => name === header)
+  return column !== undefined && sheet.rows.some(([student]) => readCell(sheet, column, student).meaning === 'number')
 }

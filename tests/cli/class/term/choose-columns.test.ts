@@ -43,6 +43,11 @@ describe('the first run', () => {
       ['Essay (1)', 'Gossip quiz (2)*'],
       `Peerlab can't tell if the column for 03-gossip is "Gossip quiz (2)", or if that's another assignment's.`,
     ],
+    [
+      ['Lab 3 (1)', 'Lab 1: Gossip (2)'],
+      `Peerlab can't tell if the column for 03-gossip is "Lab 1: Gossip (2)" or "Lab 3 (1)".`,
+    ],
+    [['Week 6 (1)', 'Gossip quiz (2)'], ['Week 6 (1)']],
     [['Lab 3 (1)', 'Week 6 (2)'], `Peerlab can't tell if the column for 03-gossip is "Week 6 (2)" or "Lab 3 (1)".`],
   ])('with %j gives %j', (headers, expected) => expect(choose(termWith(headers))).toEqual(expected))
 
