@@ -121,11 +121,9 @@ function continueClass(earlier: StoredTerm | undefined, copies: readonly Shard[]
 function addShards(earlier: StoredTerm | undefined, shards: readonly Shard[], target: string): Base {
   const combined = combineShards(shards)
   const declaration = declareFromShards(combined, earlier, target)
-  const { term, question, remarks } = chooseColumns(
-    buildTerm(declaration),
-    declaration.earlier,
-    combined.settings.sheet,
-  )
+  // The shards don't store the class's export if "termRoster" has taken its place.
+  const classExport = combined.settings.sheet?.file === undefined ? combined.settings.sheet : undefined
+  const { term, question, remarks } = chooseColumns(buildTerm(declaration), declaration.earlier, classExport)
   if (question !== undefined)
     throw inputRequiredError(
       question.message,

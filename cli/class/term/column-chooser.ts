@@ -102,7 +102,8 @@ export class ColumnChooser {
     const lab = labs.find(({ id }) => id === grade)!
     const isByNumber = named.every((header) => !hasWordsOf(header, lab, assignment?.name))
     const rivals = isByNumber ? mentions.filter((header) => hasWordsOf(header, lab)) : []
-    const [only, ...others] = named.length > 0 ? [...rivals, ...named] : mentions
+    const likeliestFirst = [...rivals.filter(canTake), ...named, ...rivals.filter((header) => !canTake(header))]
+    const [only, ...others] = named.length > 0 ? likeliestFirst : mentions
     if (only === undefined) return undefined
     if (others.length === 0 && (named.length > 0 || canTake(only))) return { header: only }
     // We suggest the first candidate, and the instructor's own name for the assignment is the better clue.

@@ -3,7 +3,7 @@ import { inputRequiredError, type CliError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { findSame, headersOf, type ImportSheet } from '../roster/import-sheet.ts'
 import { letterGradeName } from '../roster/named-columns.ts'
-import { normalizeGrade, readCell } from '../roster/read-cell.ts'
+import { normalizeGrade, readCell, roundsTo } from '../roster/read-cell.ts'
 import { displayName, listStudents } from '../roster/student.ts'
 import type { StoredTerm } from './assignment.ts'
 import type { Choice, ColumnChooser } from './column-chooser.ts'
@@ -30,15 +30,17 @@ export function compareExports(
     if (classColumn === undefined) return []
     const ownColumn = marks.find(({ name }) => name === header)
     const column = `"${safeLine(classColumn.name, 200)}"`
-    if (ownColumn !== undefined && ownColumn.max !== classColumn.max) {
+    if (ownColumn?.max && classColumn.max && ownColumn.max !== classColumn.max) {
       const points = `${ownColumn.max} points for ${column}, although the class's roster has ${classColumn.max}`
-      remarks.add(`${safeLine(file, 200)}: Using its ${points}. Export the older one again.`)
+      remarks.add(`${safeLine(file, 200)}: Using its ${points}. Update the outdated one.`)
     }
     const hidden = listStudents(settings).flatMap((student) => {
       const exported = records.get(student.id)?.exported.filter(({ labs }) => labs.includes(grade)) ?? []
       const ours = exported.flatMap(({ values }) => values)
       const { entry, meaning } = readCell(classExport, classColumn, student.id, ours)
-      if (meaning === 'empty' || meaning === 'ours' || student.mightBe !== undefined) return []
+      // A whole number could just as well be the instructor rounding up.
+      const isRounded = /[.,]/.test(entry) && ours.some((value) => roundsTo(value, entry))
+      if (meaning === 'empty' || meaning === 'ours' || isRounded || student.mightBe !== undefined) return []
       const ownEntry = ownColumn === undefined ? '' : readCell(owner.sheet, ownColumn, student.id).entry
       return normalizeGrade(entry) === normalizeGrade(ownEntry) ? [] : `${displayName(student)} has "${entry}"`
     })

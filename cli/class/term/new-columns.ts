@@ -1,6 +1,6 @@
-import { formatNames } from '../../shared/format-names.ts'
+import { fullLine } from '../../../shared/safe-text.ts'
 import { findSame, headersOf } from '../roster/import-sheet.ts'
-import { columnKey } from '../roster/named-columns.ts'
+import { columnKey, letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
 import { wordingFor } from '../spell-option.ts'
 import type { StoredTerm } from './assignment.ts'
@@ -17,26 +17,28 @@ export function trackNewColumns(
   earlier: StoredTerm,
 ): { newColumns?: string[]; remarks: string[] } {
   const inGradebook = choices.filter(({ owner }) => !isWorksheet(owner.sheet))
-  const missing = inGradebook
-    .filter(
-      ({ grade, header, question }) =>
-        header === undefined && !question && written.some(({ labs }) => labs.includes(grade)),
-    )
-    .map(({ grade }) => grade)
-  if (missing.length === 0) return { remarks: [] }
-  const taken = inGradebook.flatMap(({ header }) => header ?? [])
-  const has = (all: readonly string[], header: string): boolean => findSame(all, header).length > 0
-  const isNew = (header: string): boolean =>
-    !has(taken, header) && (!has(headers, header) || has(earlier.settings.newColumns ?? [], header))
   const sheets = [...new Set(inGradebook.map(({ owner }) => owner.sheet))]
-  const newColumns = [...new Set(sheets.flatMap(headersOf))].filter(isNew)
+  const exported = [...new Set(sheets.flatMap(headersOf))]
+  const has = (all: readonly string[], header: string): boolean => findSame(all, header).length > 0
+  // Many instructors only import the term grade at the end, and an edit to it counts for nothing.
+  const missing = inGradebook.flatMap(({ grade, header, question }) => {
+    const ours = written.findLast(({ labs }) => labs.includes(grade))?.column
+    const isMissing = header === undefined && !question && ours !== undefined && !has(exported, ours)
+    return isMissing && grade !== termGradeName && grade !== letterGradeName ? grade : []
+  })
+  if (missing.length === 0) return { remarks: [] }
+  const taken = [
+    ...inGradebook.flatMap(({ header }) => header ?? []),
+    ...written.flatMap(({ column }) => findSame(exported, column)),
+  ]
+  const newColumns = exported.filter(
+    (header) => !has(taken, header) && (!has(headers, header) || has(earlier.settings.newColumns ?? [], header)),
+  )
   const filled = newColumns.filter((header) => sheets.some((sheet) => hasNumbers(sheet, header)))
   const option = wordingFor(settings).spell('columns', { [columnKey(missing[0]!, settings.labs)]: '<its header>' })
+  const names = filled.map((header) => `"${fullLine(header)}"`).join(', ')
   const remark =
-    `The roster lacks the column that the import creates for ${missing.join(', ')}, but has new ones with numbers: ` +
-    `${formatNames(
-      filled.map((header) => `"${header}"`),
-      Infinity,
-    )}. If you renamed it, add ${option}.`
+    `The roster lacks the column that the import creates for ${missing.join(', ')}, but has new ones with numbers: ${names}. ` +
+    `If you renamed it, your edits there only count once you add ${option} for the export that has it.`
   return { newColumns, remarks: filled.length === 0 ? [] : [remark] }
 }
