@@ -109,6 +109,7 @@ export async function planGrading(
   const check = checkDownloads(declaration, term, provisional)
   const summary = [
     ...check.summary,
+    ...(declaration.notices ?? []),
     ...historyNotes(term, out),
     ...remarks,
     ...describeUploads(term),

@@ -85,6 +85,7 @@ class DeclarationReader {
       assignments: assignments.map((each) => keepHeldInputs(each, this.#rosters.students)),
       downloads: this.#downloads,
       answers: this.#answers,
+      notices: this.#rosters.notices.describe(),
       remarks: [...this.#notes.describe(), ...this.#remarks, ...followed.remarks],
     }
   }

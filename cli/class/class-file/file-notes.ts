@@ -42,7 +42,7 @@ export class FileNotes {
 
 /** Returns at most one line. A column only counts as unread if no reading of the file has used it. */
 export function describeColumns(uses: readonly ColumnUse[]): string[] {
-  const { unread: candidates, advice = '' } = uses.at(-1)!
+  const { unread: candidates = [], advice = '' } = uses.at(-1) ?? {}
   const unread = candidates.filter((label) => uses.every((use) => use.unread.includes(label)))
   const grades = [...new Set(uses.flatMap((use) => use.grades ?? []))]
   const sentences = [

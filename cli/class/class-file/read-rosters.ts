@@ -10,7 +10,7 @@ import { columnPairs } from '../roster/roster-columns.ts'
 import { adviseOnUnreadColumns, type Roster, type RosterOptions } from '../roster/roster.ts'
 import { studentDeadline, displayName, type Student } from '../roster/student.ts'
 import type { DisputedExtension, StoredTerm } from '../term/assignment.ts'
-import type { FileNotes } from './file-notes.ts'
+import { FileNotes } from './file-notes.ts'
 import { requireStudents } from './find-students.ts'
 import type { ClassFile, Entry, LabsEntry } from './read-class-file.ts'
 import { describeLostGroups, describeOverruledColumns, describeUnusedDates } from './roster-remarks.ts'
@@ -23,6 +23,8 @@ export class ClassRosters {
   readonly remembered: readonly Student[]
   /** The `sheetAdvice` of every roster that has been read. */
   readonly sheetAdvice = new Set<string>()
+  /** The rows that were skipped and the encodings that were guessed, which a run needn't repeat. */
+  readonly notices = new FileNotes()
   readonly #file: ClassFile
   readonly #notes: FileNotes
   /** The class's roster, without anything that can only be true of one assignment. */
@@ -83,7 +85,7 @@ export class ClassRosters {
     if (entry.groups === undefined) this.#notes.addRemarks(reference, describeLostGroups(base, roster))
     if (reference.path === this.#file.roster.path) return roster
     // Of the class's times and deadlines, only extra days apply here.
-    const inherited = this.#shared.timeProblems.filter(({ suspected }) => suspected === 'extension')
+    const inherited = this.#shared.timeProblems.filter(({ suspected }) => suspected === 'days')
     return { ...roster, timeProblems: [...inherited, ...roster.timeProblems] }
   }
 
@@ -95,7 +97,7 @@ export class ClassRosters {
     { labs, due }: Pick<LabsEntry, 'labs' | 'due'>,
   ): Roster {
     const { remarks, ...roster } = overlayRoster(base, own, { due, zone: this.#file.zone })
-    this.#notes.addRemarks(reference, remarks)
+    this.notices.addRemarks(reference, remarks)
     const { sheet: classSheet, gradeColumns } = this.#shared
     if (!own.sheet || isWorksheet(own.sheet) || !classSheet) return { ...roster, remarks: [] }
     const columns = gradeColumns.filter(([grade]) => labs.includes(grade))
@@ -172,8 +174,8 @@ export class ClassRosters {
       readRoster(path, { ...options, zone, order, encoding, otherGrades, spell: asKey }),
     )
     if (roster.sheetAdvice !== undefined) this.sheetAdvice.add(roster.sheetAdvice)
-    this.#notes.addColumns(reference, { unread: roster.unreadColumns, advice: adviseOnUnreadColumns(asKey) })
-    this.#notes.addRemarks(reference, roster.remarks)
+    this.#notes.addColumns(reference, { unread: roster.unreadColumns, advice: adviseOnUnreadColumns(roster, asKey) })
+    this.notices.addRemarks(reference, roster.remarks)
     return { ...roster, remarks: [] }
   }
 

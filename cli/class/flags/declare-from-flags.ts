@@ -62,7 +62,9 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
     if (flags.due === undefined) confirmSavedDeadline(download, routing, request)
     if (flags.labs === undefined && labsSpecified) confirmSavedLabs(download, earlier)
   }
-  const unread = describeColumns([{ unread: roster?.unreadColumns ?? [], advice: adviseOnUnreadColumns(asFlag) }])
+  const unread = describeColumns(
+    roster ? [{ unread: roster.unreadColumns, advice: adviseOnUnreadColumns(roster, asFlag) }] : [],
+  )
   return {
     earlier: renamed,
     settings: {

@@ -5,7 +5,7 @@ import { detectFormat } from './platform-sheets.ts'
 /** A platform's gradebook export, which we fill in for reimport. Stored as JSON, so the field names must not change. */
 export interface ImportSheet {
   readonly platform: string
-  /** Set if it's an assignment's own export of the whole gradebook. It's the path as the class file spells it. */
+  /** Set if it's an export that takes the place of the class's. It's the path as the class file spells it. */
   readonly file?: string
   /** The headers of the columns that we write back unchanged. */
   readonly header: readonly string[]

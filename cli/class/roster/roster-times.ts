@@ -23,8 +23,8 @@ export interface TimeProblem {
   readonly about: 'submission time' | 'deadline' | 'status' | 'column'
   /** The affected student's ID. Absent if the problem affects a whole column or is only a warning. */
   readonly student?: string
-  /** Set if we suspect that a column that we don't read has this field. */
-  readonly suspected?: 'extension' | 'due' | 'handed_in'
+  /** Set if the problem is a column that we don't read. It says whether that seems to have extra days or dates. */
+  readonly suspected?: 'days' | 'dates'
   /** The possible timestamps for an ambiguous time, if we know them. */
   readonly candidates?: readonly number[] | undefined
   readonly failure: CliError
@@ -128,7 +128,11 @@ export class RosterTimes {
           `The column "${safeLine(name)}" in ${this.#file} may contain ${description}, such as "${safeLine(cells[0]!)}", but Peerlab isn't reading it.`,
           `Name the column with the ${description}, as in ${this.#choose(meaning, name)}, or use ${this.#choose(meaning, '')} if there is none.`,
         )
-        this.problems.push({ about: 'column', suspected: meaning, failure })
+        this.problems.push({
+          about: 'column',
+          suspected: meaning === 'extension' && cells.some(daysIn) ? 'days' : 'dates',
+          failure,
+        })
       }
     }
   }
@@ -138,7 +142,7 @@ export class RosterTimes {
     return this.#spell('columns', { [field]: safeLine(header) })
   }
 
-  #guessField(column: number, cells: readonly string[]): TimeProblem['suspected'] {
+  #guessField(column: number, cells: readonly string[]): 'extension' | 'due' | 'handed_in' | undefined {
     const header = normalizeHeader(this.#table.header[column]!)
     const isDate = (cell: string): boolean => parseDate(cell, undefined) !== undefined
     const differsFromDue = (cell: string): boolean =>

@@ -64,8 +64,10 @@ export interface RosterOptions extends TimeOptions, ColumnOptions {
 
 export const rosterFormatHint = 'Use a CSV file with a header row such as "id,name,email,group,extension".'
 
-export function adviseOnUnreadColumns(spell: SpellOption): string {
-  return `To read one as group, extension, or handed_in, map it, as in ${spell('columns', { group: '<its header>' })}.`
+export function adviseOnUnreadColumns({ aliases }: Roster, spell: SpellOption): string {
+  const hasAliases = [...aliases.values()].some(({ length }) => length > 0)
+  const caveat = hasAliases ? 'Their values can only match the names of submissions. ' : ''
+  return `${caveat}To read one as group, extension, or handed_in, use ${spell('columns', { group: '<its header>' })}.`
 }
 
 export function parseRoster(text: string, file: string, options: RosterOptions = {}): Roster {

@@ -5,46 +5,84 @@ import { detectFormat } from './platform-sheets.ts'
 import type { Table } from './read-table.ts'
 import { isKnownColumn } from './roster-columns.ts'
 
-/** For each platform, a header or a row's label that only its export has, and the headers that it writes. */
-const exportFormats: { readonly [platform: string]: readonly [signature: RegExp, headers: RegExp] } = {
-  canvas: [
-    /^Points Possible$/,
-    /^(?:Section|Integration ID|Root Account|Notes)$| \(\d+\)$|(?:Current|Final|Override) (?:Score|Points|Grade|Status)/,
-  ],
-  moodle: [
-    /^Last modified \(grade\)$/,
-    /^(?:Department|Institution|(?:Mobile p|P)hone|City\/town|Country|Status|Allow submissions from|(?:Due|Cut-off) date|Time limit|Mark(?:er|ing workflow state)|Scale|(?:Maximum )?[Gg]rade(?: can be changed)?|Online text|Last modified .*|Feedback comments)$/,
-  ],
-  blackboard: [
-    /^Last Access$|\[Total Pts: /,
-    /^(?:Last Access|Availability|Child Course ID|Grading Notes|Feedback to Learner|\w+ Format)$|\|\d+$/,
-  ],
-  brightspace: [/^End-of-Line Indicator$/, /^End-of-Line|^Section| (?:Grade|Numerator|Denominator|Symbol)\b/],
-  // The course's export names a column after each assignment.
-  gradescope: [/Lateness \(H:M:S\)$/, /./],
-  sakai: [/^Display ID$/, /^(?:Display ID|grade|Late submission)$/],
-  teams: [/^Assignments$/, /^(?:Assignments|Due Date|Tag|Status|Feedback|(?:Max )?Points|Percent)$/],
-  github: [/^github_id$/, /^(?:github_id|section)$/],
+interface ExportFormat {
+  /** Each of these matches a header or a row's label, so that a file that only resembles the export doesn't count. */
+  readonly signature: readonly RegExp[]
+  /** Matches the headers that the platform writes, apart from those that any roster can have. */
+  readonly headers: RegExp
 }
 
-/** Returns a test for the columns that a platform wrote, or undefined if the table isn't a platform's export. */
-export function findExportedColumns(table: Table): ((column: number) => boolean) | undefined {
+/** Unlike `platformSheets`, this includes the exports that can't be imported again. */
+const exportFormats: { readonly [name: string]: ExportFormat } = {
+  canvas: {
+    signature: [/^Section$/, /^Points Possible$/],
+    headers:
+      /^(?:Section|Integration ID|Root Account|Notes)$| \(\d+\)$|(?:Current|Final|Override) (?:Score|Points|Grade|Status)/,
+  },
+  moodleWorksheet: {
+    signature: [/^Last modified \(grade\)$/],
+    headers:
+      /^(?:Department|Institution|(?:Mobile p|P)hone|City\/town|Country|Status|Allow submissions from|(?:Due|Cut-off) date|Time limit|Mark(?:er|ing workflow state)|Scale|(?:Maximum )?[Gg]rade(?: can be changed)?|Online text|Last modified .*|Feedback comments)$/,
+  },
+  moodleGradebook: {
+    signature: [/^Last downloaded from this course$/],
+    headers: /^(?:Department|Institution|Suspended|Last downloaded .*)$|\(.+\)$/,
+  },
+  moodleQuiz: {
+    signature: [/^Completed$/, /^Grade\/\d/],
+    headers: /^(?:Department|Institution|Stat(?:e|us)|Started(?: on)?|Completed|Time taken|Duration)$|\/\d/,
+  },
+  blackboard: {
+    signature: [/^Username$/, /^Last Access$|\[Total Pts: /],
+    headers: /^(?:Last Access|Availability|Child Course ID|Grading Notes|Feedback to Learner|\w+ Format)$|\|\d+$/,
+  },
+  brightspace: {
+    signature: [/^End-of-Line Indicator$/],
+    headers: /^End-of-Line|^Section| (?:Grade|Numerator|Denominator|Symbol)\b/,
+  },
+  gradescope: {
+    signature: [/Lateness \(H:M:S\)$/],
+    headers:
+      /^(?:Sections?|section_name|Total Score|Status|Submission ID|\w+ Count)$|(?:Max Points|Submission Time|H:M:S\)|pts\))$/,
+  },
+  sakai: { signature: [/^Display ID$/], headers: /^(?:Display ID|grade|Late submission)$/ },
+  teams: {
+    signature: [/^Assignments$/, /^Due Date$/, /^Tag$/],
+    headers: /^(?:Assignments|Due Date|Tag|Status|Feedback|(?:Max )?Points|Percent)$/,
+  },
+  github: { signature: [/^github_id$/], headers: /^(?:github_id|section)$/ },
+}
+
+/** The roster fields that no platform exports under these names. */
+const ourHeader = /^(?:handed.in|extension|submission|formerly)$/i
+
+/** Returns the indexes of the columns that a platform wrote. There are none if a person made the whole file. */
+export function findExportedColumns(table: Table): number[] {
   const { header, rows } = table
+  const columns = [...header.keys()]
   const labels = [...header, ...rows.map(({ cells }) => cells[0]!)]
-  const format = Object.values(exportFormats).find(([signature]) => labels.some((label) => signature.test(label)))
-  if (format !== undefined) return (column) => format[1].test(header[column]!) || isKnownColumn(header[column]!)
-  if (isGradebookExport(table)) return () => true
-  // We don't know every header of a translated worksheet, so we only notice a column that was added at its end.
+  const hasLabel = (pattern: RegExp): boolean => labels.some((label) => pattern.test(label))
+  const format = Object.values(exportFormats).find(({ signature }) => signature.every(hasLabel))
+  if (format !== undefined) {
+    // Gradescope's export of a course has "Quiz" beside "Quiz - Max Points".
+    const isExported = (name: string): boolean =>
+      format.headers.test(name) ||
+      header.includes(`${name} - Max Points`) ||
+      (isKnownColumn(name) && !ourHeader.test(name))
+    return columns.filter((column) => isExported(header[column]!))
+  }
+  // We don't know all of Moodle's translated headers, so there we only notice a column that was added at the end.
+  if (isGradebookExport(table)) return columns
   const worksheet = worksheetOf(table)
-  const isTranslated = detectFormat(header)?.platform === 'moodle' || !isKnownColumn(header[0]!)
-  return worksheet && isTranslated ? (column) => column <= (worksheet.last ?? Infinity) : undefined
+  const isMoodle = detectFormat(header)?.platform === 'moodle' || !isKnownColumn(header[0]!)
+  return worksheet !== undefined && isMoodle ? columns.slice(0, (worksheet.last ?? Infinity) + 1) : []
 }
 
 /** Returns a label for each filled column that's neither read nor a platform's. */
 export function listUnreadColumns(table: Table, read: readonly number[], rows = table.rows): string[] {
-  const isExported = findExportedColumns(table)
+  const accountedFor = [...read, ...findExportedColumns(table)]
   return table.header.flatMap((_, column) => {
-    if (read.includes(column) || isExported?.(column) || rows.every(({ cells }) => cells[column] === '')) return []
+    if (accountedFor.includes(column) || rows.every(({ cells }) => cells[column] === '')) return []
     return labelColumn(table, column)
   })
 }

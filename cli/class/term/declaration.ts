@@ -44,6 +44,8 @@ export interface GradingDeclaration extends Declaration<Omit<DeclaredSettings, '
   /** Set if the class file's top roster is an export of a platform's whole gradebook. */
   readonly classExport?: ImportSheet | undefined
   readonly downloads: readonly DeclaredDownload[]
+  /** Like `remarks`, but a run that changes nothing doesn't repeat them. */
+  readonly notices?: readonly string[]
   /** The answers files, by the name of their exam. An exam is listed once one of its files exists. */
   readonly answers: ReadonlyMap<string, readonly AnswersSource[]>
 }

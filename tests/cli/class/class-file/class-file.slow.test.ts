@@ -191,7 +191,7 @@ describe('grading with a class file', () => {
   it("suggests the file's keys instead of the flags that it rejects", async () => {
     const runs = createClass()
     runs.setRoster('id,name,Lab group\nann,Ann Ash,a\nbob,Bob Birch,b')
-    expect((await runs.gradeFile(file, { dryRun: true })).output).toContain('as in columns: { group: <its header> }')
+    expect((await runs.gradeFile(file, { dryRun: true })).output).toContain('use columns: { group: <its header> }')
     runs.setRoster('id\nann\nbob')
     await expect(runs.gradeFile(file.replace('03-gossip', '05-eclipse'))).rejects.toMatchObject({
       fix: expect.stringContaining('as in labs: ['),

@@ -17,7 +17,7 @@ class Runs extends ClassRuns {
       `roster: roster.csv\ntimeZone: UTC\n${top}\nassignments: { ${assignments.join()} }`,
     )
     const lines = output.split('\n').filter((line) => /^\w+\.csv: |^The roster lacks/.test(line))
-    return lines.map((line) => line.replace(/\. (?:To|If|Put|Correct|Export) .*/, '.'))
+    return lines.map((line) => line.replace(/\. (?:To|If|Put|Correct|Their) .*/, '.'))
   }
 }
 
@@ -27,6 +27,8 @@ describe('the columns of a file', () => {
     [canvas('Gossip (7),Current Score', '20,(read only)', '4,20', ',0'), []],
     [canvas('Extra days,Gossip (7)', ',20', '3,', ','), ['roster.csv: Not reading "Extra days".']],
     ['Student,ID,Section\nAnn,ann,A', ['roster.csv: Not reading "Section".']],
+    ['SID,Quiz,Quiz - Max Points,Quiz - Lateness (H:M:S),Team\nann,1,2,0,red', ['roster.csv: Not reading "Team".']],
+    ['id,Assignments,Status\nann,3,ok', ['roster.csv: Not reading "Assignments", "Status".']],
     ['Username,Availability\nann,Mondays', ['roster.csv: Not reading "Availability".']],
     ['Username,Last Access,Availability\nann,2026-11-01,Yes', []],
   ])('%j gives %j', async (roster, expected) => {
@@ -51,6 +53,7 @@ describe('the columns of a file', () => {
 
   it.each([
     ['id,grade,Max Points\nann,18,18', 'grade'],
+    ['id,grade\nPoints Possible,18\nann,18', 'grade'],
     ['id,Score /18\nann,18', 'Score /18'],
     ['Student,ID,Section,Talk (8)\n,,,Manual Posting\nPoints Possible,,,18\nAnn,ann,A,18', 'Talk (8)'],
   ])('%j states another maximum', async (text, column) => {
@@ -66,7 +69,7 @@ describe("an assignment's own roster", () => {
     const files = { 'roster.csv': roster, 'week.csv': 'id,group\nann,\ncem,blue' }
     expect(await new Runs().notes(files, [week])).toEqual([
       'roster.csv: Not using the extension for bob.',
-      'week.csv: Its empty "group" cells take ann out of red.',
+      'week.csv: Its empty group cells take ann out of red, away from bob.',
     ])
   })
 
@@ -96,6 +99,14 @@ describe("an assignment's own roster", () => {
     await runs.notes({ 'week.csv': 'Student,ID,Section\nAnn,ann,' }, [week])
     expect(runs.byId('week')).toEqual({ ann: '10', bob: '' })
   })
+})
+
+it("doesn't suspect a rename if only the assignment's export lacks the import's column", async () => {
+  const runs = new Runs()
+  const before = canvas('Essay (1),Quiz (2)', '', '5,', '')
+  await runs.notes({ 'roster.csv': before, 'week.csv': before }, [week])
+  const after = canvas('Essay (1),Peerlab gossip (3),Task (4)', '', '5,10,7', '')
+  expect(await runs.notes({ 'roster.csv': after }, [week])).toEqual([])
 })
 
 it("names the new columns that have numbers in every run, until the import's own appears", async () => {
