@@ -12,6 +12,12 @@ interface ExportFormat {
   readonly headers: RegExp
 }
 
+const worksheetHeaders = [
+  ...['Department', 'Institution', 'Phone', 'Mobile phone', 'City/town', 'Country', 'Status', 'Marker', 'Online text'],
+  ...['Allow submissions from', 'Due date', 'Cut-off date', 'Time limit', 'Marking workflow state', 'Last modified .*'],
+  ...['Grade', 'Scale', 'Maximum grade', 'Grade can be changed', 'Feedback comments'],
+]
+
 /** Unlike `platformSheets`, this includes the exports that can't be imported again. */
 const exportFormats: { readonly [name: string]: ExportFormat } = {
   canvas: {
@@ -21,8 +27,7 @@ const exportFormats: { readonly [name: string]: ExportFormat } = {
   },
   moodleWorksheet: {
     signature: [/^Last modified \(grade\)$/],
-    headers:
-      /^(?:Department|Institution|(?:Mobile p|P)hone|City\/town|Country|Status|Allow submissions from|(?:Due|Cut-off) date|Time limit|Mark(?:er|ing workflow state)|Scale|(?:Maximum )?[Gg]rade(?: can be changed)?|Online text|Last modified .*|Feedback comments)$/,
+    headers: new RegExp(`^(?:${worksheetHeaders.join('|')})$`, 'i'),
   },
   moodleGradebook: {
     signature: [/^Last downloaded from this course$/],
