@@ -214,9 +214,9 @@ class DeclarationReader {
   }
 
   #readSheet(label: string, reference: FileReference | undefined, grades: readonly string[]): ImportSheet | undefined {
-    const { sheet, remarks } = this.#rosters.forUpload(reference, grades)
-    this.#remarks.push(...remarks.map((remark) => `${label}: ${remark}`))
-    return sheet
+    if (reference === undefined || existsSync(reference.path)) return this.#rosters.forUpload(reference, grades)
+    this.#remarks.push(`${label}: Waiting for ${reference.source.text()}, which doesn't exist yet.`)
+    return undefined
   }
 
   /** @param assignment with the scores of the last run */

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
 import { holdHandovers, identifyStudents } from '../history/identify-students.ts'
 import { classWideSheet, matchRows, overlayRoster, withClassColumns } from '../roster/assignment-roster.ts'
@@ -142,18 +141,13 @@ export class ClassRosters {
   }
 
   /**
-   * Returns the platform's sheet for an exam, imported grades, or the term grade, with sentences for the instructor.
+   * Returns the platform's sheet for an exam, imported grades, or the term grade.
    *
    * @param reference its own roster, such as Moodle's worksheet. Default: the class's.
    */
-  forUpload(
-    reference: FileReference | undefined,
-    grades: readonly string[],
-  ): { sheet: ImportSheet | undefined; remarks: readonly string[] } {
-    if (reference === undefined) return { sheet: this.#shared.sheet, remarks: [] }
+  forUpload(reference: FileReference | undefined, grades: readonly string[]): ImportSheet | undefined {
+    if (reference === undefined) return this.sheet
     const { path, source } = reference
-    if (!existsSync(path))
-      return { sheet: undefined, remarks: [`Waiting for ${source.text()}, which doesn't exist yet.`] }
     const own = this.#read(reference, { columns: path === this.#file.roster.path ? this.#file.columns : undefined })
     if (own.sheet === undefined) {
       throw source.error(
@@ -162,7 +156,7 @@ export class ClassRosters {
       )
     }
     const { sheet } = this.#overlay(this.#shared, own, reference, { labs: grades, due: null })
-    return { sheet: classWideSheet(sheet) ?? sheet, remarks: [] }
+    return classWideSheet(sheet) ?? sheet
   }
 
   /** Records the roster's remarks, and returns it without them. */
