@@ -138,7 +138,8 @@ async function readWork(
   ): Promise<LabSubmission> => {
     const submission = inShard.get(name)!
     const labs = manifests.filter(({ id }) => id === lab)
-    const [work] = await readLabSubmissions(submission, labs, { chosen: chosenFiles?.get(name), anyway, publicTests })
+    const options = { chosen: chosenFiles?.get(name), anyway, publicTests, isOnlyLab: manifests.length === 1 }
+    const [work] = await readLabSubmissions(submission, labs, options)
     return withPlatformTime(work!, submission, { zone, order })
   }
   const ownWork = allWork.filter(({ submission }) => inShard.has(submission))

@@ -43,7 +43,6 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
     [...entries].flatMap(([id, value]) => (classIds.has(id) ? [[classIds.get(id)!, value]] : []))
   const unknown = own.students.filter(({ id }) => !classIds.has(id)).map(displayName)
   const unknownNote = `Ignoring rows for students who aren't in the class's roster: ${formatNames(unknown)}.`
-  const hasGroups = own.students.some(({ group }) => group !== '')
   const aliases = new Map(rekey(own.aliases))
   const deadlineOf = (student: Student): number => studentDeadline(student, due, zone) ?? 0
   const { sheet } = own
@@ -54,7 +53,7 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
       if (!rows.has(student)) return base
       const row = withAssignmentRow(student, rows.get(student))
       const { extension } = deadlineOf(base) > deadlineOf(row) ? base : row
-      const group = hasGroups ? row.group : base.group
+      const group = own.hasGroups ? row.group : base.group
       return { ...row, group, submission: row.submission || base.submission, ...(extension && { extension }) }
     }),
     others: [...classRoster.others, ...own.others],

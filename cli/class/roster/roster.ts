@@ -47,6 +47,8 @@ export interface Roster {
   readonly lacksZone: boolean
   /** Whether it would show an extension, so that a row without one means that the student has none. */
   readonly hasDeadlines?: boolean
+  /** Whether any `group` cell is filled in, if only with a dash. */
+  readonly hasGroups: boolean
   /** Set if the roster is a gradebook export that the platform can import again with our grades filled in. */
   readonly sheet: ImportSheet | undefined
   /** Set if the roster has grades, but can't be filled in. It tells the instructor which file we need instead. */
@@ -153,6 +155,7 @@ class RosterParser {
       withoutZone,
       lacksZone: !usesOurTimeColumn && students.some(({ handedIn }) => handedIn !== undefined) && withoutZone > 0,
       hasDeadlines: this.#times.hasDeadlines,
+      hasGroups: rows.some((row) => this.#cell(row, 'group') !== ''),
       sheet,
       ...(isGradebookExport(this.#table) && {
         sheetAdvice:
@@ -172,7 +175,7 @@ class RosterParser {
         'Use the original export from your platform, without saving it in a spreadsheet app first.',
       )
     }
-    const group = this.#cell(row, 'group')
+    const group = this.#cells(row, 'group').find((cell) => !isBlank(cell)) ?? ''
     const key = group.normalize('NFKC').toLowerCase().replace(/\.$/, '')
     if (!this.#groups.has(key)) this.#groups.set(key, group)
     const answer = this.#cell(row, 'formerly')

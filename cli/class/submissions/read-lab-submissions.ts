@@ -14,6 +14,8 @@ export interface ReadOptions {
   /** Without this, a lab with several candidates stays `undecided`. */
   readonly publicTests?: PublicTests
   readonly anyway?: boolean | undefined
+  /** Whether the assignment has no other lab that a chosen file could be for. Default: whether we read only one. */
+  readonly isOnlyLab?: boolean
   readonly onScan?: (scan: Scan) => void
 }
 
@@ -23,20 +25,20 @@ const notCompared: PublicTests = () => Promise.reject(new Error("its versions ha
 export async function readLabSubmissions(
   { name, root }: Pick<Submission, 'name' | 'root'>,
   manifests: readonly Manifest[],
-  { chosen = [], publicTests = notCompared, anyway, onScan }: ReadOptions = {},
+  { chosen = [], publicTests = notCompared, anyway, isOnlyLab = manifests.length === 1, onScan }: ReadOptions = {},
 ): Promise<LabSubmission[]> {
   const scan = await scanSubmission(root)
   onScan?.(scan)
   const selected = [...scan.files, ...scan.courseFiles].filter(({ path }) => chosen.includes(pathKey(path)))
-  const choose = (manifest: Manifest, isOnlyLab: boolean): Promise<ChosenWork | NoWork> =>
-    chooseWork(scan, manifest, publicTests, { selected, isOnlyLab, anyway }).catch((error: unknown) => ({
+  const choose = (manifest: Manifest, isOnly: boolean): Promise<ChosenWork | NoWork> =>
+    chooseWork(scan, manifest, publicTests, { selected, isOnlyLab: isOnly, anyway }).catch((error: unknown) => ({
       missing: 'unclear',
       reason: `couldn't read the submission: ${messageWithoutPaths(error)}`,
     }))
   const allLabs = readManifests()
   const labSubmissions: LabSubmission[] = []
   for (const manifest of manifests) {
-    const work = toStoredWork(manifest.id, await choose(manifest, manifests.length === 1), scan)
+    const work = toStoredWork(manifest.id, await choose(manifest, isOnlyLab), scan)
     const challengeLab = challengeFor(manifest.id, allLabs)
     const challenge = challengeLab && toStoredChallenge(challengeLab.id, await choose(challengeLab, false))
     labSubmissions.push({ submission: name, lab: manifest.id, ...work, ...(challenge && { challenge }) })
