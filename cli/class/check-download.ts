@@ -1,36 +1,54 @@
 import type { CliError } from '../shared/failure.ts'
 import { formatNames } from '../shared/format-names.ts'
+import { describeAssumedZone, describeEarlyDownload } from './check-deadline.ts'
 import { checkTimes } from './check-times.ts'
 import { locateError, withLine } from './class-file/values.ts'
 import type { ClassOverview, DownloadCheck } from './class-overview.ts'
+import type { Doubt } from './grades/class-settings.ts'
 import type { ReadDownload } from './read-download.ts'
 import { studentDeadline, displayName } from './roster/student.ts'
-import { runSanityChecks } from './sanity-checks.ts'
+import { listSanityQuestions, runSanityChecks } from './sanity-checks.ts'
 import { selectLabs } from './select-labs.ts'
 import { summarizeSubmissions } from './submission-summary.ts'
 import { findUngraded } from './submissions/other-work.ts'
 import type { AssignmentSettings, StoredTerm } from './term/assignment.ts'
 import type { GradingDeclaration } from './term/declaration.ts'
+import { markSkipped } from './term/doubts.ts'
 import { countedLabSubmissions, type GradedAssignment } from './term/lab-grades.ts'
 import { checkTimeProblems } from './time-problems.ts'
 import { wordingFor } from './spell-option.ts'
 
-/** Summarizes the downloads once they're part of the term. Throws if a grade depends on a time that we can't read. */
+/**
+ * Summarizes the downloads once they're part of the term. Throws if a grade depends on a time that we can't read.
+ *
+ * @param now in ms since 1970
+ */
 export function checkDownloads(
   { downloads, earlier }: GradingDeclaration,
   term: StoredTerm,
   provisional: readonly GradedAssignment[],
-): DownloadCheck {
+  now: number,
+): DownloadCheck & { readonly doubts: readonly Doubt[] } {
+  const doubts = new Map<string, Doubt>()
   const lines = new Set<string>()
   const warnings: CliError[] = []
   for (const { assignment: name, download, source } of downloads) {
     const graded = provisional.find(({ assignment }) => assignment.name === name)!
-    const check = (): DownloadCheck => checkDownload(download, graded, term, earlier)
-    const { summary, warning } = source ? withLine(source, check) : check()
+    const check = (): CheckedDownload => checkDownload(download, graded, term, earlier)
+    const { summary, warning, assumed } = source ? withLine(source, check) : check()
+    const all = downloads.filter(({ assignment }) => assignment === name).map((each) => each.download)
+    const deadline = { ...graded.assignment.settings, timeZone: term.settings.timeZone }
+    // A later --as-of only tries out the term, when no download could be newer.
+    const early = describeEarlyDownload(all, graded.grades.all, deadline, Math.min(now, term.settings.asOf ?? now))
+    for (const text of [...assumed, ...early]) doubts.set(`${name} ${text}`, { assignment: name, text })
     for (const line of summary) lines.add(source ? `${name}: ${line}` : line)
     if (warning !== undefined) warnings.push(source ? locateError(source, warning) : warning)
   }
-  return { summary: [...lines], warning: warnings[0] }
+  return { summary: [...lines], warning: warnings[0], doubts: [...doubts.values()] }
+}
+
+interface CheckedDownload extends DownloadCheck {
+  readonly assumed: readonly string[]
 }
 
 function checkDownload(
@@ -38,7 +56,7 @@ function checkDownload(
   { assignment, grades }: GradedAssignment,
   term: StoredTerm,
   earlier: StoredTerm | undefined,
-): DownloadCheck {
+): CheckedDownload {
   const { settings } = assignment
   const { timeZone, rules } = term.settings
   const { findings, labSubmissions } = download
@@ -66,6 +84,11 @@ function checkDownload(
   return {
     summary: summarizeSubmissions({ ...overview, counted }),
     warning: settings.anyway === true ? undefined : (times.warning ?? runSanityChecks(overview)),
+    assumed: [
+      ...(findings.disputedOwners ?? []),
+      ...(timeZone === undefined ? describeAssumedZone(overview) : []),
+      ...(settings.anyway === true ? listSanityQuestions(overview).map(({ message }) => markSkipped(message)) : []),
+    ],
   }
 }
 

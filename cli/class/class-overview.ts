@@ -37,4 +37,9 @@ export interface DownloadFindings extends Pick<Roster, 'remarks' | 'withoutZone'
   readonly staffSubmissions: readonly string[]
   /** Whether the platform's submission times have no time zone and --time-zone isn't set. */
   readonly lacksZone: boolean
+  /** The offsets from UTC that the deadline and the download's own times are written with, in ms. */
+  readonly dueOffsetMs?: number | undefined
+  readonly platformOffsetsMs?: readonly number[]
+  /** Lines about the uploads that name other people than those who get them. */
+  readonly disputedOwners?: readonly string[]
 }

@@ -21,6 +21,7 @@ import type { ClassState } from './history/state.ts'
 import { wordingFor } from './spell-option.ts'
 import { labAssignments } from './term/assignment.ts'
 import { describeResults, describeSchedule } from './term/describe-term.ts'
+import { listDoubts } from './term/doubts.ts'
 import { holdExams } from './term/hold-exams.ts'
 import { combineGrades } from './term/lab-grades.ts'
 import { listUploaded, writeOutputs } from './write-outputs.ts'
@@ -57,7 +58,10 @@ async function runPlan(context: Context, plan: GradingPlan, createGrader: Pendin
   if (plan.dryRun) for (const line of describeSchedule(term)) context.out.line(line)
   if (plan.warning !== undefined) throw plan.warning
   // A dry run has no points, so there's nothing to review yet.
-  if (plan.dryRun) return printOpenQuestions(context.out, combineGrades(term, plan.provisional), term, plan.out)
+  if (plan.dryRun) {
+    const grades = { ...combineGrades(term, plan.provisional), doubts: listDoubts(term, []) }
+    return printOpenQuestions(context.out, grades, term, plan.out)
+  }
   printPlan(context, plan, names.size)
   const activity = 'while this one was reading the submissions'
   const { state, stop, close } = lockResults(context, plan.out, plan.earlier, activity)

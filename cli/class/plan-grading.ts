@@ -106,7 +106,7 @@ export async function planGrading(
   )
   const remarks = [...declaration.remarks, ...chosen.remarks, ...timeEditor.describe()]
   const provisional = gradeAssignments(term, () => undefined)
-  const check = checkDownloads(declaration, term, provisional)
+  const { doubts, ...check } = checkDownloads(declaration, term, provisional, now)
   const summary = [
     ...check.summary,
     ...(declaration.notices ?? []),
@@ -119,7 +119,7 @@ export async function planGrading(
     ...options,
     out: resolve(out),
     earlier,
-    term: { ...term, settings: { ...term.settings, summary } },
+    term: { ...term, settings: { ...term.settings, summary, ...(doubts.length > 0 && { doubts }) } },
     manifests,
     labSubmissions: countedLabSubmissions(term),
     provisional,

@@ -5,7 +5,7 @@ import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import type { Output } from '../shared/output.ts'
 import { listWork } from './history/history-notes.ts'
 import type { ClassGrades } from './grades/compute-grades.ts'
-import type { UnmatchedSubmission } from './grades/ownership.ts'
+import { describeUnmatched } from './grades/ownership.ts'
 import { hasLostScale } from './grades/student-grade.ts'
 import { missingSubmissionQuestion } from './grades/unclear-uploads.ts'
 import { platformDoubtLines } from './outputs/platform-doubts.ts'
@@ -27,13 +27,14 @@ import { renameQuestions } from './history/rename-questions.ts'
 import { displayName } from './roster/student.ts'
 import { scoredAssignments } from './term/assignment.ts'
 import type { BuiltTerm } from './term/build-term.ts'
+import { markSkipped } from './term/doubts.ts'
 
 /** The length of each list in the terminal. The summary page has them in full. */
 const maxListed = 30
 
 /**
  * Prints the grades that the instructor should review and the questions that they must answer. A question sets the exit
- * code to 1, unless an earlier error has already set one. With `anyway`, we only ask about renames and
+ * code to 1, unless an earlier error has already set one. With `anyway`, that's only true of renames and
  * conflicting rows, which have no safe default.
  */
 export function printQuestions(output: Output, grades: ClassGrades, term: QuestionedTerm, folder: string): void {
@@ -49,7 +50,15 @@ export function printQuestions(output: Output, grades: ClassGrades, term: Questi
 
 /** Like {@link printQuestions}, but without the grades to review. */
 export function printOpenQuestions(output: Output, grades: ClassGrades, term: QuestionedTerm, folder: string): void {
-  const skippable = term.settings.anyway ? [] : [...gradeQuestions(grades, folder), ...termQuestions(term)]
+  const { anyway } = term.settings
+  const ofTerm = termQuestions(term)
+  const doubts = [
+    ...(grades.doubts ?? []).map(({ assignment, text }) => `${assignment}: ${text}`),
+    ...(anyway ? ofTerm.map(([problem]) => markSkipped(problem)) : []),
+  ]
+  if (doubts.length > 0) output.line('Peerlab needs you to check what it assumed:')
+  for (const line of doubts) output.line(`  ${line}`)
+  const skippable = anyway ? [] : [...gradeQuestions(grades, folder), ...ofTerm.flat()]
   // An exam reports its own rows when it's graded.
   const conflicts = scoredAssignments(term)
     .filter(({ kind }) => kind === 'imported')
@@ -117,22 +126,22 @@ function scaleQuestions({ manualGrades, assignments }: QuestionedTerm, folder: s
   ])
 }
 
-function termQuestions({ settings, kept }: QuestionedTerm): string[] {
+function termQuestions({ settings, kept }: QuestionedTerm): [problem: string, fix: string][] {
+  const questions: [string, string][] = []
   const unclear = kept.filter(({ reason }) => reason === 'unclear')
-  return [
-    ...(unclear.length === 0
-      ? []
-      : [
-          `Keeping earlier work because it isn't clear which file to grade in this download: ${listWork(unclear)}.`,
-          'Name the file in the roster\'s "submission" column, or use --anyway to keep the earlier grade.',
-        ]),
-    ...(settings.sheet?.usesScale === true
-      ? [
-          "This Moodle assignment uses a scale and can't take points, so there's no gradebook-moodle.csv to import.",
-          'Set its grade type to "Point" and download the worksheet again, or use --anyway and enter the grades from gradebook.csv.',
-        ]
-      : []),
-  ]
+  if (unclear.length > 0) {
+    questions.push([
+      `Keeping earlier work because it isn't clear which file to grade in this download: ${listWork(unclear)}.`,
+      'Name the file in the roster\'s "submission" column, or use --anyway to keep the earlier grade.',
+    ])
+  }
+  if (settings.sheet?.usesScale === true) {
+    questions.push([
+      "This Moodle assignment uses a scale and can't take points, so there's no gradebook-moodle.csv to import.",
+      'Set its grade type to "Point" and download the worksheet again, or use --anyway and enter the grades from gradebook.csv.',
+    ])
+  }
+  return questions
 }
 
 /**
@@ -171,12 +180,6 @@ function gradeQuestions({ all, unmatched }: ClassGrades, folder: string): string
     ...(unresolved.every((grade) => grade.timeAdvice !== undefined) ? [] : [fileHint]),
     'Then run the same command again. To treat this work as not submitted instead, use --anyway.',
   ]
-}
-
-function describeUnmatched({ name, candidates }: UnmatchedSubmission): string {
-  const shown = `"${fullLine(name)}"`
-  if (candidates.length === 0) return `${shown}: no student in the roster has this name`
-  return `${shown}: could belong to ${candidates.map((student) => safeLine(displayName(student), 100)).join(' or ')}`
 }
 
 function itemLines({ student, status, reasons, commands }: ReviewItem): string[] {

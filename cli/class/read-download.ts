@@ -7,10 +7,11 @@ import { compareCandidates, type CompareOptions } from './compare-candidates.ts'
 import { selectLabs } from './select-labs.ts'
 import type { DownloadFindings } from './class-overview.ts'
 import { withStoredOwners } from './history/stored-owners.ts'
-import { hasOffset, type DateOptions } from './roster/timestamps.ts'
+import { hasOffset, offsetOf, type DateOptions } from './roster/timestamps.ts'
 import type { Roster } from './roster/roster.ts'
 import type { TimeProblem } from './roster/roster-times.ts'
 import { doubtSimilarNames } from './submissions/contested-names.ts'
+import { describeDisputedOwners } from './submissions/disputed-owners.ts'
 import { findSubmissions, matchPeople, type Submission } from './submissions/find-submissions.ts'
 import { hashUpload, toOwner, uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { findOtherWork, type OtherWork } from './submissions/other-work.ts'
@@ -21,6 +22,7 @@ import type { AssignmentRules, StoredTerm } from './term/assignment.ts'
 
 /** A download whose submissions have been read and matched to students, but not graded yet. */
 export interface ReadDownload {
+  readonly path: string
   readonly settings: AssignmentRules
   readonly labSubmissions: readonly LabSubmission[]
   readonly findings: DownloadFindings
@@ -34,6 +36,7 @@ export interface DownloadOptions extends Pick<AssignmentRules, 'due' | 'late' | 
   /** Whether the instructor chose the labs. If not, we skip labs that have no work. */
   readonly labsSpecified: boolean
   readonly roster: Roster | undefined
+  readonly dueOffsetMs?: DownloadFindings['dueOffsetMs']
   /** The class that is already in the results directory, if any. */
   readonly earlier?: StoredTerm | undefined
   /** How to run the public tests. Without this, no code runs, and labs with several candidates stay `undecided`. */
@@ -93,6 +96,7 @@ export async function readDownload(path: string, options: DownloadOptions): Prom
   const hasLocalTimes = fromStudents.some(({ submittedAt }) => submittedAt !== undefined && !hasOffset(submittedAt))
   const countedWork = work.filter(({ lab }) => settings.labs.includes(lab))
   return {
+    path,
     settings,
     labSubmissions: withTimes(countedWork, settings),
     otherWork,
@@ -103,6 +107,9 @@ export async function readDownload(path: string, options: DownloadOptions): Prom
       remarks: roster?.remarks ?? [],
       withoutZone: roster?.withoutZone ?? 0,
       lacksZone: zone === undefined && (roster?.lacksZone === true || hasLocalTimes),
+      dueOffsetMs: options.dueOffsetMs,
+      platformOffsetsMs: [...new Set(fromStudents.flatMap(({ submittedAt = '' }) => offsetOf(submittedAt) ?? []))],
+      disputedOwners: roster && byName ? describeDisputedOwners(fromStudents, byName, roster) : [],
       notRead: found.notRead.map(({ name }) => name),
       drafts: found.drafts,
       flaggedLate: fromStudents.filter(({ isLate }) => isLate).map(({ name }) => name),

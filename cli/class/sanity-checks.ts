@@ -8,19 +8,23 @@ import { contentHash } from './submissions/lab-submission.ts'
 
 const anywayHint = 'To continue anyway, use --anyway.'
 
-/** Returns a question for the instructor if the input looks so wrong that many grades would be meaningless. */
+/** Returns the first of {@link listSanityQuestions}. */
 export function runSanityChecks(overview: ClassOverview): CliError | undefined {
+  return listSanityQuestions(overview)[0]
+}
+
+/** Returns questions for the instructor if the input looks so wrong that many grades would be meaningless. */
+export function listSanityQuestions(overview: ClassOverview): CliError[] {
   return [
     checkUnmatched,
     checkNoWork,
     checkUncommonLabs,
     checkSharedColumn,
     checkGroupsAreTeams,
-    checkSubmissionTimes,
+    checkFileDates,
+    checkTimeZone,
     checkLateFlags,
-  ]
-    .map((check) => check(overview))
-    .find((each) => each !== undefined)
+  ].flatMap((check) => check(overview) ?? [])
 }
 
 function checkUnmatched({ roster, grades, submissions, spell }: ClassOverview): CliError | undefined {
@@ -107,18 +111,20 @@ function checkGroupsAreTeams({ roster, owners = [], labSubmissions, spell }: Cla
   )
 }
 
-function checkSubmissionTimes({ late, grades, lacksZone, spell }: ClassOverview): CliError | undefined {
+function checkFileDates({ late, grades }: ClassOverview): CliError | undefined {
   if (late === null) return undefined
   const submitted = grades.all.filter(({ submission }) => submission !== null)
   const lateByFiles = submitted.filter(({ handedInFrom, late: lateMs }) => handedInFrom === 'files' && lateMs > 0)
-  if (lateByFiles.length > submitted.length / 2) {
-    return inputRequiredError(
-      `${formatNumber(lateByFiles.length)} of ${formatCount(submitted.length, 'students')} would be late based on ` +
-        'their file dates, but downloading or copying a file can change its date.',
-      `Add a "handed_in" column to the roster, or apply late penalties on your platform instead. ${anywayHint}`,
-    )
-  }
-  if (!lacksZone) return undefined
+  if (lateByFiles.length <= submitted.length / 2) return undefined
+  return inputRequiredError(
+    `${formatNumber(lateByFiles.length)} of ${formatCount(submitted.length, 'students')} would be late based on ` +
+      'their file dates, but downloading or copying a file can change its date.',
+    `Add a "handed_in" column to the roster, or apply late penalties on your platform instead. ${anywayHint}`,
+  )
+}
+
+function checkTimeZone({ late, lacksZone, spell }: ClassOverview): CliError | undefined {
+  if (late === null || !lacksZone) return undefined
   return inputRequiredError(
     "Late penalties depend on the platform's submission times, but those times have no time zone.",
     `Specify the platform's time zone, as in ${spell('timeZone', new Intl.DateTimeFormat().resolvedOptions().timeZone)}. ${anywayHint}`,

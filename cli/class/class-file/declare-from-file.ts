@@ -166,6 +166,7 @@ class DeclarationReader {
         earlier,
         roster,
         due: entry.due,
+        dueOffsetMs: entry.dueOffsetMs,
         late: entry.late,
         zone: this.#file.zone,
         order: this.#file.order,

@@ -7,7 +7,7 @@ import { UsageError } from '../../shared/failure.ts'
 import { readInput } from '../../shared/read-input.ts'
 import { errorAt, parseYaml, quote, type YamlValue } from '../../shared/yaml-file.ts'
 import { checkEncoding, checkZone, parseDateOrder } from '../parse-options.ts'
-import type { DateOptions } from '../roster/timestamps.ts'
+import { offsetOf, type DateOptions } from '../roster/timestamps.ts'
 import type { LateRule } from '../grades/late-rule.ts'
 import type { TermRules } from '../term/term-rules.ts'
 import { readRules } from './read-rules.ts'
@@ -59,6 +59,8 @@ interface CommonEntry {
 export interface LabsEntry extends CommonEntry {
   readonly kind: 'labs'
   readonly due: number | null
+  /** The offset from UTC that `due` is written with, in ms. */
+  readonly dueOffsetMs: number | undefined
   readonly late: LateRule | null
   readonly submissions: readonly FileReference[]
   /** None, one for all the downloads, or one for each. */
@@ -221,6 +223,7 @@ function readLabsEntry(common: CommonEntry, value: YamlValue, defaults: Defaults
     ...common,
     kind: 'labs',
     due,
+    dueOffsetMs: offsetOf(fields.due?.text() ?? ''),
     late,
     submissions,
     rosters,

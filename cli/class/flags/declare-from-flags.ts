@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path'
 import { confirmLabNumbers } from '../../compat/lab-numbers.ts'
 import { readKey } from '../../grading/key.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
-import { inputRequiredError, UsageError } from '../../shared/failure.ts'
+import { inputRequiredError, UsageError, type CliError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
 import { describeColumns } from '../class-file/file-notes.ts'
 import type { GradingRequest } from '../grade-options.ts'
@@ -15,9 +15,11 @@ import { readRoster } from '../roster/read-roster.ts'
 import { adviseOnUnreadColumns, type Roster, type RosterOptions } from '../roster/roster.ts'
 import { parseLateRule } from '../grades/late-rule.ts'
 import { asFlag } from '../spell-option.ts'
+import { offsetOf } from '../roster/timestamps.ts'
 import { findUngraded } from '../submissions/other-work.ts'
 import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { GradingDeclaration, RunInputs } from '../term/declaration.ts'
+import { markSkipped } from '../term/doubts.ts'
 import { describeTime } from '../term/format-time.ts'
 import { followRenamedUploads } from './follow-uploads.ts'
 import { routeDownload, type Routing } from './route-download.ts'
@@ -52,16 +54,18 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
     labsSpecified,
     roster,
     due,
+    dueOffsetMs: offsetOf(request.due ?? ''),
     late,
     zone,
     order,
   })
   const renamed = earlier && followRenamedUploads(earlier, download)
   const routing = routeDownload(renamed, download)
-  if (earlier !== undefined && !run.anyway) {
-    if (flags.due === undefined) confirmSavedDeadline(download, routing, request)
-    if (flags.labs === undefined && labsSpecified) confirmSavedLabs(download, earlier)
-  }
+  const questions = [
+    earlier && flags.due === undefined ? checkSavedDeadline(download, routing, request) : undefined,
+    earlier && flags.labs === undefined && labsSpecified ? checkSavedLabs(download, earlier) : undefined,
+  ].filter((question) => question !== undefined)
+  if (questions.length > 0 && !run.anyway) throw questions[0]!
   const unread = describeColumns(
     roster ? [{ unread: roster.unreadColumns, advice: adviseOnUnreadColumns(roster, asFlag) }] : [],
   )
@@ -85,6 +89,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
     remarks: [
       ...describeDeadlines(earlier, routing, zone),
       ...remarks,
+      ...questions.map(({ message }) => markSkipped(message)),
       ...unread.map((line) => `${request.roster}: ${line}`),
       ...(roster?.sheetAdvice ? [roster.sheetAdvice] : []),
     ],
@@ -126,30 +131,30 @@ function checkRosterPath(path: string, { sheet }: Roster, { out, earlier }: RunI
 }
 
 /** If this week's download replaced last week's, the saved deadline would make its new lab late. */
-function confirmSavedDeadline(
+function checkSavedDeadline(
   { settings, labSubmissions }: ReadDownload,
   { newLabs }: Routing,
   { due }: GradingRequest,
-): void {
+): CliError | undefined {
   const isLate = labSubmissions.some(
     ({ lab, missing, firstSubmitted }) =>
       !missing && newLabs.includes(lab) && (firstSubmitted?.at ?? 0) > (settings.due ?? Infinity),
   )
-  if (!isLate || settings.late === null) return
-  throw inputRequiredError(
+  if (!isLate || settings.late === null) return undefined
+  return inputRequiredError(
     `This download has the first work on ${newLabs.join(', ')}, which would be late under the previous run's --due ${due}.`,
     'Pass its own deadline with --due, or repeat that one to confirm it.',
   )
 }
 
 /** If the new deadline is meant for a lab that the saved --labs leaves out, it would replace last week's deadline. */
-function confirmSavedLabs({ settings, otherWork }: ReadDownload, earlier: StoredTerm): void {
-  if (settings.due === earlier.settings.due) return
+function checkSavedLabs({ settings, otherWork }: ReadDownload, earlier: StoredTerm): CliError | undefined {
+  if (settings.due === earlier.settings.due) return undefined
   const skipped = [...findUngraded(otherWork, earlier.labSubmissions).keys()].filter(
     (lab) => !labAssignments(earlier).some(({ labs }) => labs.includes(lab)),
   )
-  if (skipped.length === 0) return
-  throw inputRequiredError(
+  if (skipped.length === 0) return undefined
+  return inputRequiredError(
     `This download has work on ${skipped.join(', ')}, which the previous run's --labs leaves out. Which labs is the new deadline for?`,
     `To add an assignment, use --labs ${[...settings.labs, ...skipped].join(',')}. To move the old deadline, use --labs ${settings.labs.join(',')}.`,
   )

@@ -5,6 +5,13 @@ import type { Student } from '../roster/student.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import type { TermRules } from '../term/term-rules.ts'
 
+/** Something that a run assumed about an assignment, and that can change grades. */
+export interface Doubt {
+  readonly assignment: string
+  /** Sentences that are safe to print. */
+  readonly text: string
+}
+
 /**
  * The settings that a class or one of its assignments is graded under. They're identical for all of its shards, apart
  * from `shard`. Only an assignment's `due` and `late` affect grades. A class's are those of its latest run's flags.
@@ -60,6 +67,8 @@ export interface ClassSettings {
   readonly includesLastMinute?: true
   /** A summary of the submissions that were found, as sentences. Absent in earlier releases. */
   readonly summary?: readonly string[]
+  /** The doubts that only reading the downloads can show. Absent if there are none. */
+  readonly doubts?: readonly Doubt[]
   /** Whether the run was meant to prepare oral exams. Absent in earlier releases. */
   readonly oralExams?: boolean
   /** The revisions of the labs that this class was given. Absent in earlier releases. */

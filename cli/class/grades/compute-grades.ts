@@ -2,6 +2,8 @@ import { platformEntries, type ExportRecord } from '../history/platform-grades.t
 import type { PlatformDoubt } from '../outputs/platform-doubts.ts'
 import { studentWithId, type Student } from '../roster/student.ts'
 import { isGradable, uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
+import { findAssumptions } from './assumed-times.ts'
+import type { Doubt } from './class-settings.ts'
 import {
   allowedVersions,
   bestWork,
@@ -30,6 +32,7 @@ export interface ClassGrades {
   readonly earlierReviews?: readonly Review[]
   /** The entries on the platform that the instructor should review. */
   readonly platformDoubts?: readonly PlatformDoubt[]
+  readonly doubts?: readonly Doubt[]
   /** What the grades are based on, by student ID. Only a single assignment's grades have it. */
   readonly work?: ReadonlyMap<string, readonly CountedWork[]>
 }
@@ -125,14 +128,19 @@ function createGrader(inputs: GradeInputs): Grader {
     )
     const firstCopyOf = (version: LabSubmission): LabSubmission =>
       candidates.find((each) => each.lab === version.lab && each.firstSubmitted === labTime(version)) ?? version
+    const findSubmitters = (version: LabSubmission): Student[] => [
+      student,
+      ...(ownership.owners.get(uploadName(version)) ?? []),
+    ]
     const work = settings.labs.map((lab): CountedWork => {
       const newest = countedWork(lab, labSubmissions, settings)
       if (newest.labSubmission === undefined || !isGradable(newest.labSubmission)) return newest
       const owners = ownership.owners.get(newest.labSubmission.submission) ?? []
       const versions = allowedVersions(newest.labSubmission, { candidates, owners }).map(firstCopyOf)
-      const timeNotes = findTimeNotes({ versions, labTime, scoreAt, settings, usesFileDates })
+      const times = { versions, labTime, scoreAt, settings, usesFileDates, findSubmitters }
+      const notes = { timeNotes: findTimeNotes(times), assumptions: findAssumptions(times) }
       const best = bestWork(newest, { candidates, owners, assess })
-      return { ...best, versions, upload: firstCopyOf(best.labSubmission!), timeNotes }
+      return { ...best, versions, upload: firstCopyOf(best.labSubmission!), ...notes }
     })
     const { sheet, labs } = settings
     const entered = sheet ? platformEntries(sheet, labs, student.id, inputs.exports?.get(student.id)) : []

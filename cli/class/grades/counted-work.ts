@@ -8,6 +8,7 @@ import {
   type SubmissionTime,
 } from '../submissions/lab-submission.ts'
 import { isChosenBy } from '../submissions/match-students.ts'
+import type { Assumption } from './assumed-times.ts'
 import type { ClassSettings } from './class-settings.ts'
 import type { LateDayUse } from './lateness.ts'
 import type { UnmatchedSubmission } from './ownership.ts'
@@ -28,6 +29,7 @@ export interface CountedWork {
   /** The one of those that counts. */
   readonly upload?: LabSubmission
   readonly timeNotes?: readonly TimeNote[]
+  readonly assumptions?: readonly Assumption[]
 }
 
 /** The inputs to one student's grade. */

@@ -1,5 +1,6 @@
+import { fullLine, safeLine } from '../../../shared/safe-text.ts'
 import type { ClassSettings } from './class-settings.ts'
-import { listStudents, type Student } from '../roster/student.ts'
+import { displayName, listStudents, type Student } from '../roster/student.ts'
 import { ownerFinder } from '../history/follow-students.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { matchNames } from '../submissions/match-students.ts'
@@ -12,6 +13,12 @@ export interface UnmatchedSubmission {
    * The students who match the submission equally well. Empty if none match, in which case it could belong to anyone.
    */
   readonly candidates: readonly Student[]
+}
+
+export function describeUnmatched({ name, candidates }: UnmatchedSubmission): string {
+  const shown = `"${fullLine(name)}"`
+  if (candidates.length === 0) return `${shown}: no student in the roster has this name`
+  return `${shown}: could belong to ${candidates.map((student) => safeLine(displayName(student), 100)).join(' or ')}`
 }
 
 export interface Ownership {

@@ -27,6 +27,8 @@ export interface Review {
   readonly isAboutFiles?: true
   /** Set if it's about a stored upload or a time. It identifies the review from one run to the next. */
   readonly timeKey?: string
+  /** If many students have a review with this key, they share one entry. */
+  readonly sharedKey?: string
   /** The IDs of the uploads whose stored time it compares with the files. */
   readonly uploadIds?: readonly string[]
   /** Set if it has a `timeKey`, but also has reasons that a manual grade would settle. */
@@ -46,7 +48,7 @@ export interface Review {
 /** Its `labSubmissions` include the earlier versions. */
 interface ReviewInputs extends StudentInputs {
   readonly report: (submission: string, lab: string) => LabReport | undefined
-  readonly settings: Pick<ClassSettings, 'timeZone' | 'anyway' | 'rules'>
+  readonly settings: Pick<ClassSettings, 'labs' | 'timeZone' | 'anyway' | 'rules'>
   readonly assess: (work: LabSubmission) => VersionScore
 }
 
@@ -92,15 +94,20 @@ function reviewLab(student: Student, grade: LabGrade, work: CountedWork, inputs:
 
 function reviewTimes(
   grade: LabGrade,
-  { lab, timeNotes = [] }: CountedWork,
+  { lab, timeNotes = [], assumptions = [] }: CountedWork,
   { student, settings }: ReviewInputs,
 ): Review[] {
   if (grade.points === null || grade.byHand !== undefined) return []
-  return timeNotes.map((note) => {
+  const assumed = assumptions.map(({ kind, key, reasons }): Review => {
+    const sharedKey = `${kind} ${settings.labs.join()}`
+    return { student, lab, grade, reasons, isQuestion: false, timeKey: key, sharedKey, mayBeTooLow: kind === 'version' }
+  })
+  const noted = timeNotes.map((note) => {
     const reasons = describeTimeNote(note, settings.timeZone)
     const uploadIds = note.kind === 'stale' ? [uploadId(note.work)] : []
     return { student, lab, grade, reasons, isQuestion: false, timeKey: noteKey(note), uploadIds }
   })
+  return [...noted, ...assumed]
 }
 
 /** @param isSuspectZero whether a zero needs explaining even if the code ran, as when the roster chose the file */

@@ -23,12 +23,12 @@ export interface TimeNote {
   readonly otherAt: number
 }
 
-interface NoteInputs {
+export interface NoteInputs {
   /** The versions of one lab that can count for a student. */
   readonly versions: readonly LabSubmission[]
   readonly labTime: (work: LabSubmission) => SubmissionTime
   readonly scoreAt: (work: LabSubmission, time: SubmissionTime, lateDays: number) => number
-  readonly settings: Pick<ClassSettings, 'due' | 'late' | 'rules' | 'asOf'>
+  readonly settings: Pick<ClassSettings, 'due' | 'late' | 'rules' | 'asOf' | 'timeZone'>
   /** Whether the whole assignment goes by file dates, which the run's summary says once. */
   readonly usesFileDates: boolean
 }

@@ -15,7 +15,7 @@ import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 import { examsSection } from '../exam/exam-links.ts'
 import { medalsSection } from './medals.ts'
 import { platformDoubtSection } from './platform-doubts.ts'
-import { reviewSection } from './review-list.ts'
+import { doubtSection, reviewSection } from './review-list.ts'
 import { bulletList, htmlPage, numberHeaders, tablePanel } from './html-page.ts'
 import { assignmentsSection, studentsSection } from './term-section.ts'
 import { uploadsSection, type Upload } from './uploads-section.ts'
@@ -76,8 +76,8 @@ export function renderClassPage(data: PageData): string {
     <p class="soft">${settings.labs.join(', ')}</p>
     <nav>${shownSections.map(([id, name]) => html`<a href="#${id}">${name}</a>`)}</nav>
     ${reviewSection(data.grades, data.out)}${platformDoubtSection(data.grades.platformDoubts ?? [], data.grades.all.length)}
-    ${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)} ${uploadsSection(uploads)}
-    ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)}
+    ${doubtSection(data.grades)}${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)}
+    ${uploadsSection(uploads)} ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)}
     ${list('Submissions', settings.summary ?? [])} ${historySection(uploadRows, settings.timeZone)} ${tasks(data.items)}
     ${failures(data.failures)} ${similaritySection(data.similarities)} ${medals}${examsSection(examined)}
     ${environmentSection(data)}`

@@ -125,6 +125,20 @@ export function reviewSection({ all, reviews, earlierReviews = [] }: ClassGrades
   return html`${resubmissions}${renderGradesToReview(all, others, folder)}${folded}`
 }
 
+export function doubtSection({ doubts = [] }: ClassGrades): Markup | null {
+  if (doubts.length === 0) return null
+  const items = Array.from(
+    Map.groupBy(doubts, ({ assignment }) => assignment),
+    ([assignment, own]) =>
+      html`<div class="review">
+        <div class="warn">${assignment}</div>
+        <div>${own.map(({ text }) => html`<div>${text}</div>`)}</div>
+      </div>`,
+  )
+  return html`<h2 id="assumptions">Assumptions to check</h2>
+    <div class="panel">${items}</div>`
+}
+
 function renderGradesToReview(all: ClassGrades['all'], reviews: readonly Review[], folder: string): Markup | null {
   const ungraded = all.map((grade) => describeUngraded(grade, folder)).filter(({ commands }) => commands.length > 0)
   const items = [...ungraded, ...reviews.map((review) => describeReview(review, folder))]

@@ -96,6 +96,11 @@ const summaryRow = new RegExp(`^(?:points(?: possible)?|max(?:imum)? points|date
 const staffRole =
   /^(?:teacher|(?:head )?ta|instructor|reader|grader|manager|(?:non-)?editing teacher|teaching assistant)\b/i
 
+interface StudentRow {
+  readonly row: TableRow
+  readonly student: Student
+}
+
 class RosterParser {
   readonly #file: string
   readonly #table: Table
@@ -128,12 +133,11 @@ class RosterParser {
     const rows = this.#table.rows.filter((row) => this.#isStudent(row))
     if (rows.length === 0) throw new UsageError(`The roster ${this.#file} has no students.`, rosterFormatHint)
     const identity = this.#identityOf(rows)
-    const found = new Map<string, { readonly row: TableRow; readonly student: Student }>()
+    const found = new Map<string, StudentRow>()
     for (const row of rows) {
       const student = this.#studentIn(row, identity)
       const before = found.get(student.id)
-      if (before === undefined || this.#isLaterResponse(before, { row, student }))
-        found.set(student.id, { row, student })
+      found.set(student.id, before === undefined ? { row, student } : this.#joinResponses(before, { row, student }))
     }
     const usesOurTimeColumn = this.#table.header.some((name) => normalizeHeader(name) === 'handed in')
     const students = [...found.values()].map(({ student }) => student)
@@ -205,17 +209,16 @@ class RosterParser {
   }
 
   /**
-   * A student who submits a form twice has two rows. Throws if the rows are different people or we can't tell which is
-   * newer.
+   * A student who submits a form twice has two rows, and the later one counts. Throws if the rows are different people or
+   * we can't tell which is newer.
    */
-  #isLaterResponse(
-    before: { readonly row: TableRow; readonly student: Student },
-    { row, student }: { readonly row: TableRow; readonly student: Student },
-  ): boolean {
+  #joinResponses(before: StudentRow, { row, student }: StudentRow): StudentRow {
     const { id, name, handedIn } = student
     if (handedIn !== undefined && before.student.handedIn !== undefined && name === before.student.name) {
       this.#duplicateRows++
-      return handedIn > before.student.handedIn
+      const later = handedIn > before.student.handedIn ? { row, student } : before
+      const firstResponseAt = Math.min(handedIn, before.student.timeCell!.firstResponseAt ?? before.student.handedIn)
+      return { ...later, student: { ...later.student, timeCell: { ...later.student.timeCell!, firstResponseAt } } }
     }
     const unreadable = this.#times.problems.find((each) => each.student === id && each.about === 'submission time')
     if (unreadable !== undefined && name === before.student.name) throw unreadable.failure

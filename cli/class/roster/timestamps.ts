@@ -82,7 +82,18 @@ export function parseTimestamp(text: string, options: DateOptions = {}): number 
 
 /** Whether a date specifies its own time zone. */
 export function hasOffset(text: string): boolean {
-  return (parseDate(text, undefined)?.offsetsMs.length ?? 0) > 0
+  return offsetOf(text) !== undefined
+}
+
+/** Returns the offset from UTC that a date specifies, in ms. */
+export function offsetOf(text: string): number | undefined {
+  return parseDate(text, undefined)?.offsetsMs[0]
+}
+
+/** Whether a text is a date without a time of day. */
+export function isDateOnly(text: string): boolean {
+  const date = serialDate(text) ?? parseDate(text, undefined)
+  return date !== undefined && date.timeOfDayMs === undefined
 }
 
 /**

@@ -104,7 +104,7 @@ function withStrayFiles(found: FoundSubmissions, { people }: SearchOptions): Fou
 }
 
 /** Matches submissions to people, including staff and test accounts. One that matches nobody may use a former name. */
-export function matchPeople(submissions: readonly Submission[], { students, others = [], aliases }: People): Matches {
+export function matchPeople(submissions: readonly Claim[], { students, others = [], aliases }: People): Matches {
   const matches = matchStudents(submissions, [...students, ...others], aliases)
   const unknown = submissions.filter(({ name }) => matches.unsure.get(name)?.length === 0)
   const former = students.flatMap((student) => formerRows(student).map((row) => ({ row, id: student.id })))

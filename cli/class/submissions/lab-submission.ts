@@ -59,6 +59,8 @@ export interface LabSubmission {
   readonly undecided?: string
   /** The {@link contentHash} of each candidate that wasn't chosen. */
   readonly alternatives?: readonly string[]
+  /** Those of them that are other edited files. Each has its path in the submission. Absent in earlier releases. */
+  readonly passedOver?: readonly { readonly path: string; readonly hash: string }[]
   /** The tasks that each tested candidate passed, by grading digest, so that the next run doesn't repeat the tests. */
   readonly publicResults?: readonly (readonly [digest: string, tasks: readonly string[]])[]
   /** The modification time of the newest file, as ISO 8601 in UTC. */

@@ -56,12 +56,17 @@ function toStoredWork(lab: string, work: ChosenWork | NoWork, scan: Scan): Omit<
   const before = alternatives.find(({ main, moved }) => main === candidate.main && moved.size < candidate.moved.size)
   const hashedPaths = before?.files.map(({ path }) => before.main.folder + path) ?? []
   const hasHelpers = [...candidate.moved.values()].every(({ path }) => hashedPaths.includes(path))
+  const passedOver = alternatives.flatMap((other) => {
+    const file = other.isStarter ? undefined : other.used.find((each) => !candidate.used.includes(each))
+    return file === undefined ? [] : { path: file.path, hash: contentHash(other) }
+  })
   return {
     files: candidate.files,
     writtenAt: new Date(candidate.writtenAt).toISOString(),
     ...(remarks.length > 0 && { remarks }),
     ...skippedIn(work),
     ...(alternatives.length > 0 && { alternatives: alternatives.map(contentHash) }),
+    ...(passedOver.length > 0 && { passedOver }),
     ...(before && { unrepaired: { [lab]: { hash: contentHash(before), hasHelpers } } }),
     ...(error && { undecided: error instanceof CompilerUnavailable ? `${error.message} ${error.fix}` : error.message }),
   }

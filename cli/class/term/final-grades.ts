@@ -7,6 +7,7 @@ import { listUploadRows, type UploadRow } from '../history/upload-rows.ts'
 import type { PlatformExport } from '../outputs/platform-export.ts'
 import { scoredAssignments, type Assignment, type StoredTerm } from './assignment.ts'
 import { compareExtensions } from './disputed-extensions.ts'
+import { listDoubts } from './doubts.ts'
 import { compareWithFiles } from './files-alone.ts'
 import { withFindings } from './grade-differences.ts'
 import { codeReportFinder, combineGrades, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
@@ -21,6 +22,7 @@ import {
   reviewDecreases,
   reviewGroups,
   reviewOverrides,
+  sayOnce,
   trackTimeReviews,
 } from './term-reviews.ts'
 import { weighGrades } from './weigh-grades.ts'
@@ -54,8 +56,9 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
     ]),
     ...final.assignments.flatMap(reviewGroups),
   ]
+  const unexcused = reviews.filter((each) => !stored.assignments.some((assignment) => excuses(assignment, each)))
   const relevant = [
-    ...reviews.filter((each) => !stored.assignments.some((assignment) => excuses(assignment, each))),
+    ...[...Map.groupBy(unexcused, (each) => each.sharedKey ?? each).values()].flatMap((all) => sayOnce(all)),
     ...reviewAnswers(final.rows, scoredAssignments(stored)),
   ]
   const timeReviews = new Map(
@@ -68,7 +71,8 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
   const earlierReviews = byGrade.filter((all) => !all.some(isListed)).map(mergeReviews)
   const reportOn = codeReportFinder(stored, report)
   const uploadRows = final.assignments.flatMap((each) => listUploadRows(stored, each, reportOn))
-  const grades = { ...final.grades, reviews: listed, earlierReviews, platformDoubts: platform.doubts }
+  const doubts = listDoubts(stored, final.assignments)
+  const grades = { ...final.grades, reviews: listed, earlierReviews, doubts, platformDoubts: platform.doubts }
   return { ...final, timeReviews, uploadRows, grades }
 }
 

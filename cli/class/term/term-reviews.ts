@@ -1,11 +1,13 @@
 /** Finds the grades that went down, that are lower than the student's work earns, or that differ within a group. */
 import { formatCount, formatNumber } from '../../shared/format.ts'
+import { formatNames } from '../../shared/format-names.ts'
 import { isSameScore } from '../grades/points.ts'
 import type { Review } from '../grades/reviews.ts'
 import type { GradeRow, LabGrade, StudentGrade } from '../grades/student-grade.ts'
 import { formatScore, isUnchanged, scoreIn } from '../history/grade-changes.ts'
 import type { PastScore, StudentHistory } from '../history/history.ts'
 import { displayName, studentDeadline, type Student } from '../roster/student.ts'
+import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { Assignment } from './assignment.ts'
 import type { GradedAssignment } from './lab-grades.ts'
 import type { ScoredAssignment } from './scored-assignment.ts'
@@ -134,17 +136,25 @@ interface MemberGrade {
   readonly student: Student
   readonly part: LabGrade
   readonly deadline: number
+  readonly upload: LabSubmission | undefined
+  readonly versions: readonly LabSubmission[]
 }
 
+/** Compares the members of each group, and the partners who submitted together without one. */
 export function reviewGroups({ assignment: { settings }, grades }: GradedAssignment): Review[] {
-  const all = grades.all
-    .filter(({ student }) => student.group !== '')
-    .flatMap(({ student, parts }) => {
+  return settings.labs.flatMap((_, i) => {
+    const all = grades.all.flatMap(({ student, parts }): MemberGrade[] => {
       const deadline = studentDeadline(student, settings.due, undefined) ?? 0
-      return parts.filter(({ score }) => score !== null).map((part): MemberGrade => ({ student, part, deadline }))
+      const { upload, versions = [] } = grades.work!.get(student.id)![i]!
+      return parts[i]!.score === null ? [] : [{ student, part: parts[i]!, deadline, upload, versions }]
     })
-  const groups = Map.groupBy(all, ({ student, part }) => JSON.stringify([student.group, part.lab]))
-  return [...groups.values()].flatMap((members) => members.flatMap((member) => reviewMember(member, members)))
+    const byGroup = Map.groupBy(all, ({ student }) => student.group)
+    const byUpload = Map.groupBy(all, ({ upload }) => upload)
+    return all.flatMap((own) => {
+      const teammates = own.student.group === '' ? [] : byGroup.get(own.student.group)!
+      return reviewMember(own, [...teammates, ...own.versions.flatMap((each) => byUpload.get(each) ?? [])])
+    })
+  })
 }
 
 function reviewMember(own: MemberGrade, members: readonly MemberGrade[]): Review[] {
@@ -152,7 +162,9 @@ function reviewMember(own: MemberGrade, members: readonly MemberGrade[]): Review
   if (better === undefined) return []
   const { student, part, deadline } = better
   const cause = isSetByHand(part) ? ', set by hand' : deadline > own.deadline ? ', with a later deadline' : ''
-  const reason = `${displayName(student)}, who is also in group ${student.group}, has ${formatNumber(part.score!)} points`
+  const isTeammate = student.group !== '' && student.group === own.student.group
+  const tie = isTeammate ? `is also in group ${student.group}` : 'shares an upload with this student'
+  const reason = `${displayName(student)}, who ${tie}, has ${formatNumber(part.score!)} points`
   return [review(own.student, own.part, reason + cause)]
 }
 
@@ -160,6 +172,18 @@ function reviewMember(own: MemberGrade, members: readonly MemberGrade[]): Review
 function isAheadByLateDays(better: MemberGrade, own: MemberGrade): boolean {
   if (isSetByHand(better.part) || isSetByHand(own.part) || better.deadline > own.deadline) return false
   return (better.part.lateDays ?? 0) > (own.part.lateDays ?? 0)
+}
+
+/** Up to this many students with the same doubt get an entry each, even if they're most of the class. */
+const maxSeparateEntries = 3
+
+/** Gives the students with the same doubt one entry, unless there are few of them, or at most `maxSeparate`. */
+export function sayOnce(reviews: readonly Review[], maxSeparate = 0): readonly Review[] {
+  const [first] = reviews
+  const names = [...new Set(reviews.map(({ student }) => displayName(student)))]
+  if (first === undefined || names.length <= Math.max(maxSeparateEntries, maxSeparate)) return reviews
+  const reasons = [...first.reasons, `these students need the same check: ${formatNames(names.slice(1), Infinity)}`]
+  return [{ ...first, reasons, ...(first.timeKey && { timeKey: `${first.timeKey} ${names.length}` }) }]
 }
 
 /** Groups the reviews by student and lab. */
@@ -174,7 +198,7 @@ export function mergeReviews(all: readonly Review[]): Review {
   const explained = all.filter(({ resubmissionExplains }) => resubmissionExplains !== undefined)
   return {
     ...(low ?? all[0]!),
-    ...(timeKey !== undefined && { timeKey, mayBeTooLow: low !== undefined }),
+    ...(timeKey !== undefined && { timeKey, mayBeTooLow: low !== undefined || all.some((each) => each.mayBeTooLow) }),
     ...(all.some(({ mayBeTooHigh }) => mayBeTooHigh) && { mayBeTooHigh: true }),
     reasons: all.flatMap(({ reasons }) => reasons),
     isQuestion: all.some(({ isQuestion }) => isQuestion),

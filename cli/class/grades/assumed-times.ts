@@ -1,0 +1,109 @@
+/** Finds the late penalties that depend on a time of day, or on which upload a time belongs to. */
+import { setTimeOption, uploadId } from '../history/upload-ids.ts'
+import { displayName, type Student } from '../roster/student.ts'
+import { addDays } from '../roster/time-zones.ts'
+import { isDateOnly } from '../roster/timestamps.ts'
+import { contentHash, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { isGiven } from '../submissions/upload.ts'
+import { describeTime } from '../term/format-time.ts'
+import type { NoteInputs } from './time-notes.ts'
+
+export interface Assumption {
+  readonly kind: 'time of day' | 'version' | 'response' | 'file date'
+  /** Has the same value in every run that makes the same assumption. */
+  readonly key: string
+  /** What we assumed, and then how to change it. */
+  readonly reasons: readonly string[]
+}
+
+interface Inputs extends NoteInputs {
+  /** Returns the student and the upload's other owners. */
+  readonly findSubmitters: (work: LabSubmission) => readonly Student[]
+}
+
+export function findAssumptions(inputs: Inputs): Assumption[] {
+  if (inputs.settings.late === null) return []
+  return inputs.versions.flatMap((work) => {
+    const { at, setWhile } = inputs.labTime(work)
+    if (at === null || setWhile !== undefined) return []
+    return [checkFileDate, checkTimeOfDay, checkVersions].flatMap((check) => {
+      const found = check(work, at, inputs)
+      return found === undefined ? [] : { ...found, key: `${found.kind} ${uploadId(work)} ${at}` }
+    })
+  })
+}
+
+type Finding = Omit<Assumption, 'key'> | undefined
+
+/** A roster has one time for each student, which goes to their newest upload, even if that's only a report. */
+function checkFileDate(work: LabSubmission, at: number, inputs: Inputs): Finding {
+  const { labTime, findSubmitters, settings } = inputs
+  // The comparison with today's files covers an overwritten upload.
+  const hasFileDate = (each: LabSubmission): boolean => labTime(each).from === 'files' && !each.isOverwritten
+  const submitter = findSubmitters(work).toSorted((a, b) => (b.handedIn ?? 0) - (a.handedIn ?? 0))[0]!
+  const { handedIn = 0 } = submitter
+  if (!hasFileDate(work) || handedIn <= at) return undefined
+  // An upload can't be later than the run that read it.
+  const retime = (each: LabSubmission): number | undefined =>
+    hasFileDate(each) ? Math.min(handedIn, each.receipt?.readAt ?? handedIn) : undefined
+  if (!changesBest(work, retime, inputs)) return undefined
+  const reasons = [
+    `"${uploadName(work)}" counts as submitted at its file date, ${describeTime(at, settings.timeZone)}, ` +
+      `but the roster has ${describeTime(handedIn, settings.timeZone)} for ${displayName(submitter)}, which would cost points`,
+    `if that's the time of this code, grade again with ${setTimeOption(work, handedIn, settings.timeZone)}`,
+  ]
+  return { kind: 'file date', reasons }
+}
+
+function checkTimeOfDay(work: LabSubmission, at: number, inputs: Inputs): Finding {
+  const { text = '' } = inputs.labTime(work)
+  if (!isDateOnly(text)) return undefined
+  const startOfDay = addDays(at, -1, inputs.settings.timeZone) + 1
+  if (!changesBest(work, (each) => (each === work ? startOfDay : undefined), inputs)) return undefined
+  const reasons = [
+    `the roster has only a date, "${text}", which counts as the end of that day, but an earlier time would cost fewer points`,
+    "add the time of day in the assignment's roster, and grade again",
+  ]
+  return { kind: 'time of day', reasons }
+}
+
+/** A form puts all of a student's files in one submission, which gets the time of their last response. */
+function checkVersions(work: LabSubmission, at: number, inputs: Inputs): Finding {
+  const { versions, labTime, settings } = inputs
+  const { from, firstResponseAt } = labTime(work)
+  if (from === 'platform') return undefined
+  const couldBeAt = (time: number): boolean => changesBest(work, (each) => (each === work ? time : undefined), inputs)
+  const earlier = versions.filter((each) => isGiven(labTime(each)) && labTime(each).at! < at)
+  const submitted = `"${uploadName(work)}" counts as submitted at ${describeTime(at, settings.timeZone)}`
+  const other = work.passedOver?.find(({ hash }) => !earlier.some((each) => contentHash(each) === hash))
+  if (other !== undefined && couldBeAt(0)) {
+    const reasons = [
+      `${submitted}, which costs points, but it has several versions of this lab, and one may have been submitted earlier`,
+      `to grade another, put its time in the assignment's roster, with a "submission" such as ${uploadName(work)}/${other.path}`,
+    ]
+    return { kind: 'version', reasons }
+  }
+  if (firstResponseAt === undefined || earlier.length > 0 || !couldBeAt(firstResponseAt)) return undefined
+  const reasons = [
+    `${submitted}, but the roster has another row at ${describeTime(firstResponseAt, settings.timeZone)}, which would cost fewer points`,
+    `if that's the time of this code, grade again with ${setTimeOption(work, firstResponseAt, settings.timeZone)}`,
+  ]
+  return { kind: 'response', reasons }
+}
+
+/** Whether other times would change the grade, with any number of late days, and `work` is the best in either case. */
+function changesBest(
+  work: LabSubmission,
+  retime: (version: LabSubmission) => number | undefined,
+  { versions, labTime, scoreAt, settings }: Inputs,
+): boolean {
+  const budgets = Array.from({ length: (settings.rules?.freeDays ?? 0) + 1 }, (_, days) => days)
+  return budgets.some((days) => {
+    const actual = versions.map((each) => scoreAt(each, labTime(each), days))
+    const other = versions.map((each) =>
+      scoreAt(each, { ...labTime(each), at: retime(each) ?? labTime(each).at }, days),
+    )
+    const higher = Math.max(...actual) > Math.max(...other) ? actual : other
+    return Math.max(...actual) !== Math.max(...other) && versions[higher.indexOf(Math.max(...higher))] === work
+  })
+}
