@@ -1,14 +1,11 @@
-/** Finds the exam answers that may have been typed in the wrong columns, or that an excusal may ignore by mistake. */
-import { formatNames } from '../../shared/format-names.ts'
+/** Finds the exam answers that may have been typed in the wrong columns or rows, or that an excusal may ignore by mistake. */
 import type { Review } from '../grades/reviews.ts'
 import type { GradeRow } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
 import { findBreakdown, type ExamScore, type ScoredAssignment } from '../term/scored-assignment.ts'
-import { review } from '../term/term-reviews.ts'
+import { review, sayOnce } from '../term/term-reviews.ts'
 import { isValidAnswer } from './grade-exam.ts'
-
-/** Up to this many students with the same doubt get an entry each, even if they're most of the class. */
-const maxSeparateEntries = 3
+import { findMisfits } from './misplaced-rows.ts'
 
 /** @param assignments in the order of the class file */
 export function reviewAnswers(rows: readonly GradeRow[], assignments: readonly ScoredAssignment[]): Review[] {
@@ -34,7 +31,23 @@ export function reviewAnswers(rows: readonly GradeRow[], assignments: readonly S
         ignored.push({ student, lab: exam.name, grade: part, reasons, isQuestion: false, isExcused: true })
       }
     }
-    return [...sayOnce(invalid, rows.length), ...sayOnce(ignored, rows.length)]
+    return [invalid, reviewMisplaced(rows, exam), ignored].flatMap((all) => sayOnce(all, rows.length / 2))
+  })
+}
+
+function reviewMisplaced(rows: readonly GradeRow[], exam: ScoredAssignment): Review[] {
+  const answered = rows.flatMap((row) => {
+    const breakdown = findBreakdown(exam, row.student.id)
+    return breakdown === undefined ? [] : { ...row, answers: breakdown.answers }
+  })
+  return findMisfits(answered.map(({ answers }) => answers)).flatMap((misfit, i) => {
+    const { student, parts, answers } = answered[i]!
+    const part = parts.find(({ lab }) => lab === exam.name)!
+    if (misfit === undefined || part.byHand !== undefined || !countsFor(exam, student.id)) return []
+    const reason =
+      `the row has ${misfit.ownFit} of ${answers.length} answers right, but ${misfit.fit} on the key for ` +
+      `${displayName(answered[misfit.owner]!.student)}, so check that it was typed from the right sheet`
+    return review(student, part, reason)
   })
 }
 
@@ -52,11 +65,4 @@ function describeInvalid({ answers }: ExamScore): string | undefined {
   const count = answers.filter((answer) => answer.given !== '' && !isValidAnswer(answer)).length
   if (count > 1) return `${count} answers are of the wrong kind, so check that they're in the right columns`
   return answers.some(isValidAnswer) ? undefined : 'the row has "why" points, but no valid answer'
-}
-
-function sayOnce(reviews: readonly Review[], classSize: number): readonly Review[] {
-  const [first, ...others] = reviews
-  if (first === undefined || reviews.length <= Math.max(maxSeparateEntries, classSize / 2)) return reviews
-  const names = formatNames(others.map(({ student }) => displayName(student)))
-  return [{ ...first, reasons: [...first.reasons, `most of the class needs the same check: ${names}`] }]
 }
