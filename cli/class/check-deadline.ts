@@ -8,13 +8,14 @@ import { measureLateness, type DeadlineSettings } from './grades/lateness.ts'
 import type { StudentGrade } from './grades/student-grade.ts'
 import type { ReadDownload } from './read-download.ts'
 import { displayName, studentDeadline, type Student } from './roster/student.ts'
-import { dayMs, offsetOf } from './roster/timestamps.ts'
+import { minuteMs, offsetOf } from './roster/timestamps.ts'
 import type { SubmissionTime } from './submissions/lab-submission.ts'
 import { isGiven, timeOf } from './submissions/upload.ts'
 import { describeTime } from './term/format-time.ts'
 
 /** Time zones range from UTC-12 to UTC+14. */
-const [minOffsetMs, maxOffsetMs] = [(-12 * dayMs) / 24, (14 * dayMs) / 24]
+const minOffsetMs = -12 * 60 * minuteMs
+const maxOffsetMs = 14 * 60 * minuteMs
 
 /**
  * For a class without a time zone. The default only matters if either the deadline or a time has an offset, but not both.

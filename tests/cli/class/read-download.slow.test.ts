@@ -9,6 +9,7 @@ import { buildTerm } from '../../../cli/class/term/build-term.ts'
 import { settingsOf } from '../support/class-data.ts'
 import { parseRoster } from '../../../cli/class/roster/roster.ts'
 import { gossip, writeFiles } from '../support/class.ts'
+import { gossipWith, graded } from '../support/graded-class.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
 const next = { ...gossip, id: 'next', files: ['next.ts'], exports: ['Next'] }
@@ -101,3 +102,13 @@ it.each<[what: string, path: string, time: string, zone: string | undefined, at:
     expect(warning?.message.includes('no time zone') ?? false).toBe(isAsked)
   },
 )
+
+it("doesn't grade the file that the roster chose for one lab as another that has several versions", async () => {
+  const files = {
+    'ann/a/gossip.ts': gossipWith('deliver'),
+    'ann/b/gossip.ts': gossipWith('deliver', 'spread'),
+    'ann/download.ts': 'export class Downloader {}',
+  }
+  const { scores } = await graded(files, 'id,submission\nann,ann/download.ts', { labs: '01-download,03-gossip' })
+  expect(scores).toEqual({ ann: 25 })
+})

@@ -36,3 +36,16 @@ test.each([
   const retake = examOf('retake', { ann: 'A1B' }, second)
   expect(listed(midterm, retake, examOf('final', { ann: 'A1B', bob: 'A1B' }))).toEqual(names)
 })
+
+test("names the student whose key a row fits, unless it's excused", () => {
+  const keys = { ann: 'ABCDEA', bob: 'BCDEAB' }
+  const scores = Object.entries(keys).map(([student, key]) => {
+    const given = student === 'ann' ? keys.bob : keys.ann
+    return { student, breakdown: { answers: [...key].map((expected, i) => ({ given: given[i], expected })) } }
+  })
+  const rows = ids.map((id) => ({ student: studentOf(id), parts: [{ lab: 'midterm' }] }))
+  const reviews = reviewAnswers(rows, [{ name: 'midterm', kind: 'exam', scores, excused: ['bob'] }])
+  expect(reviews.filter(({ isExcused }) => !isExcused).map(({ reasons }) => reasons)).toEqual([
+    ['the row has 0 of 6 answers right, but 6 on the key for bob, so check that it was typed from the right sheet'],
+  ])
+})
