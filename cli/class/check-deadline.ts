@@ -1,5 +1,5 @@
 /** Finds the doubts about an assignment's deadline that a whole class shares. */
-import { readdirSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fullLine } from '../../shared/safe-text.ts'
 import { formatNames } from '../shared/format-names.ts'
@@ -27,25 +27,22 @@ export function describeAssumedZone(overview: ClassOverview): string[] {
   const dependsOnZone = (student: Student, time: SubmissionTime): boolean => {
     if (!isGiven(time) || time.setWhile !== undefined) return false
     const offsets = time.from === 'platform' ? platformOffsetsMs : [offsetOf(time.text ?? '') ?? []].flat()
-    if (offsets.length > 0 === (dueOffsetMs !== undefined)) return false
+    // We don't store whether an extension's date had an offset.
+    const deadlineOffsetMs = student.extension && 'until' in student.extension ? undefined : dueOffsetMs
+    if (offsets.length > 0 === (deadlineOffsetMs !== undefined)) return false
     const penaltyAfter = (shiftMs: number): number =>
       measureLateness(student, { ...time, at: time.at + shiftMs }, overview).penalty
-    const shifts = dueOffsetMs === undefined ? [minOffsetMs, ...offsets] : [-maxOffsetMs, -dueOffsetMs]
+    const shifts = deadlineOffsetMs === undefined ? [minOffsetMs, ...offsets] : [-maxOffsetMs, -deadlineOffsetMs]
     return shifts.some((shiftMs) => penaltyAfter(shiftMs) !== penaltyAfter(0))
   }
-  const affected = grades.all.filter(({ student }) =>
-    grades.work
-      ?.get(student.id)
-      ?.some(({ versions }) => versions?.some((each) => dependsOnZone(student, timeOf(each)))),
-  )
+  const affected = grades.all.flatMap(({ student }) => {
+    const versions = grades.work!.get(student.id)!.flatMap((work) => work.versions ?? [])
+    return versions.some((each) => dependsOnZone(student, timeOf(each))) ? displayName(student) : []
+  })
   // A sanity check asks about a platform's times without a zone.
   if (affected.length === 0 || lacksZone) return []
-  const names = formatNames(
-    affected.map(({ student }) => displayName(student)),
-    Infinity,
-  )
   return [
-    `The class has no time zone, so Peerlab assumes UTC, but another zone would change the late penalty for ${names}. ` +
+    `The class has no time zone, so Peerlab assumes UTC, but another zone could change the late penalty for ${formatNames(affected)}. ` +
       `Name yours, even if it's UTC, as in ${spell('timeZone', 'America/Chicago')}.`,
   ]
 }
@@ -60,22 +57,24 @@ export function describeEarlyDownload(
   const { path, at } = downloads.map(dateDownload).reduce((a, b) => (b.at > a.at ? b : a))
   const isMissed = (deadline: number | null): boolean => deadline !== null && at < deadline && deadline <= now
   const extended = grades
-    .filter(({ submission, isExcused }) => submission === null && !isExcused)
-    .filter(({ student }) => isMissed(studentDeadline(student, due, timeZone)))
+    .filter(({ student, isExcused }) => !isExcused && isMissed(studentDeadline(student, due, timeZone)))
     .map(({ student }) => displayName(student))
   if (!isMissed(due) && extended.length === 0) return []
   const whose = isMissed(due) ? '' : ` for ${formatNames(extended, Infinity)}`
   return [
-    `${fullLine(basename(path))} was saved at ${describeTime(at, timeZone)}, before the deadline${whose}, ` +
-      'so it lacks any later work. Download it again.',
+    `The download "${fullLine(basename(path))}" was saved at ${describeTime(at, timeZone)}, before the deadline${whose}, ` +
+      'so it may lack work. Download it again.',
   ]
 }
 
-/** Extracting an archive restores its files' dates, so a directory goes by when its entries last changed on this disk. */
+/**
+ * Extracting an archive restores its files' dates, so a directory goes by when its entries last changed on this disk, or
+ * were last pulled with Git.
+ */
 function dateDownload({ path, labSubmissions }: ReadDownload): { readonly path: string; readonly at: number } {
   const stats = statSync(path)
-  const entries = stats.isDirectory() ? ['.', ...readdirSync(path)] : []
-  const changes = entries.map((name) => statSync(join(path, name), { throwIfNoEntry: false })?.ctimeMs ?? 0)
-  const written = stats.isDirectory() ? labSubmissions.map(({ copiedAt = 0 }) => copiedAt) : []
-  return { path, at: Math.max(stats.mtimeMs, ...changes, ...written) }
+  if (!stats.isDirectory()) return { path, at: stats.mtimeMs }
+  const entries = readdirSync(path).flatMap((name) => [join(path, name), join(path, name, '.git', 'FETCH_HEAD')])
+  const changes = entries.filter(existsSync).map((entry) => statSync(entry).ctimeMs)
+  return { path, at: Math.max(stats.ctimeMs, ...changes, ...labSubmissions.map(({ copiedAt = 0 }) => copiedAt)) }
 }

@@ -44,7 +44,13 @@ export function checkDownloads(
     for (const line of summary) lines.add(source ? `${name}: ${line}` : line)
     if (warning !== undefined) warnings.push(source ? locateError(source, warning) : warning)
   }
-  return { summary: [...lines], warning: warnings[0], doubts: [...doubts.values()] }
+  // With flags, a run only reads one assignment's download.
+  const others = provisional
+    .map(({ assignment }) => assignment.name)
+    .filter((name) => name !== downloads[0]?.assignment)
+  const stored = term.settings.hasTermGrade ? [] : (earlier?.settings.doubts ?? [])
+  const kept = stored.filter(({ assignment }) => others.includes(assignment))
+  return { summary: [...lines], warning: warnings[0], doubts: [...kept, ...doubts.values()] }
 }
 
 interface CheckedDownload extends DownloadCheck {
@@ -81,13 +87,14 @@ function checkDownload(
   // The summary counts the work in all of the assignment's downloads together.
   const requested = findings.counted.manifests
   const counted = selectLabs(countedLabSubmissions(term), { requested, labsSpecified: true })
+  const skipped = settings.anyway === true ? [...times.serious, ...listSanityQuestions(overview)] : []
   return {
     summary: summarizeSubmissions({ ...overview, counted }),
     warning: settings.anyway === true ? undefined : (times.warning ?? runSanityChecks(overview)),
     assumed: [
       ...(findings.disputedOwners ?? []),
       ...(timeZone === undefined ? describeAssumedZone(overview) : []),
-      ...(settings.anyway === true ? listSanityQuestions(overview).map(({ message }) => markSkipped(message)) : []),
+      ...skipped.map(({ message }) => markSkipped(message)),
     ],
   }
 }

@@ -20,16 +20,23 @@ interface Contradiction {
   readonly wrong: readonly LabSubmission[]
 }
 
+interface TimeCheck extends DownloadCheck {
+  /** The contradictions that a penalty depends on, even if their times are already stored. */
+  readonly serious: readonly Contradiction[]
+}
+
 /** A contradiction stops the run if it would store a wrong time that a penalty depends on. Otherwise, it's a remark. */
-export function checkTimes(download: ReadDownload, term: StoredTerm, earlier: StoredTerm | undefined): DownloadCheck {
+export function checkTimes(download: ReadDownload, term: StoredTerm, earlier: StoredTerm | undefined): TimeCheck {
   const { labs, late } = download.settings
   const uploads = term.uploads.filter(({ lab }) => labs.includes(lab))
   const found = [findOtherWorksheet(download), findEarlyLateFlags(download, uploads)].filter(
     (each) => each !== undefined,
   )
   const isNew = (work: LabSubmission): boolean => !earlier?.uploads.some((each) => isCopy(each, work))
-  const blocking = late === null ? undefined : found.find(({ wrong }) => wrong.some(isNew))
+  const serious = late === null ? [] : found.filter(({ wrong }) => wrong.length > 0)
+  const blocking = serious.find(({ wrong }) => wrong.some(isNew))
   return {
+    serious,
     summary: [
       ...found.map(({ message }) => message),
       ...describeUnusedTimes(download, uploads, term.settings.timeZone),

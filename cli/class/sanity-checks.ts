@@ -107,7 +107,7 @@ function checkGroupsAreTeams({ roster, owners = [], labSubmissions, spell }: Cla
   if (divided.length <= groupNames.size / 2) return undefined
   return inputRequiredError(
     `In most groups, such as "${safeLine(divided[0]!, 60)}", members submitted different work, but only the best submission would count.`,
-    `If the roster's groups aren't teams, ignore them with ${spell('columns', { group: '' })}. ${anywayHint}`,
+    `Correct the groups. If they're the roster's and aren't teams, ignore them with ${spell('columns', { group: '' })}. ${anywayHint}`,
   )
 }
 

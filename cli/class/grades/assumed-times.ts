@@ -26,10 +26,12 @@ export function findAssumptions(inputs: Inputs): Assumption[] {
   return inputs.versions.flatMap((work) => {
     const { at, setWhile } = inputs.labTime(work)
     if (at === null || setWhile !== undefined) return []
-    return [checkFileDate, checkTimeOfDay, checkVersions].flatMap((check) => {
-      const found = check(work, at, inputs)
-      return found === undefined ? [] : { ...found, key: `${found.kind} ${uploadId(work)} ${at}` }
-    })
+    const findings = [
+      checkFileDate(work, at, inputs),
+      checkTimeOfDay(work, at, inputs),
+      checkVersions(work, at, inputs) ?? checkResponses(work, at, inputs),
+    ]
+    return findings.flatMap((each) => (each ? { ...each, key: `${each.kind} ${uploadId(work)} ${at}` } : []))
   })
 }
 
@@ -50,7 +52,7 @@ function checkFileDate(work: LabSubmission, at: number, inputs: Inputs): Finding
   const reasons = [
     `"${uploadName(work)}" counts as submitted at its file date, ${describeTime(at, settings.timeZone)}, ` +
       `but the roster has ${describeTime(handedIn, settings.timeZone)} for ${displayName(submitter)}, which would cost points`,
-    `if that's the time of this code, grade again with ${setTimeOption(work, handedIn, settings.timeZone)}`,
+    `the grade is right if that's another upload's time, but if it's this code's, grade again with ${setTimeOption(work, handedIn, settings.timeZone)}`,
   ]
   return { kind: 'file date', reasons }
 }
@@ -59,7 +61,7 @@ function checkTimeOfDay(work: LabSubmission, at: number, inputs: Inputs): Findin
   const { text = '' } = inputs.labTime(work)
   if (!isDateOnly(text)) return undefined
   const startOfDay = addDays(at, -1, inputs.settings.timeZone) + 1
-  if (!changesBest(work, (each) => (each === work ? startOfDay : undefined), inputs)) return undefined
+  if (!wouldGain(work, startOfDay, inputs)) return undefined
   const reasons = [
     `the roster has only a date, "${text}", which counts as the end of that day, but an earlier time would cost fewer points`,
     "add the time of day in the assignment's roster, and grade again",
@@ -70,25 +72,36 @@ function checkTimeOfDay(work: LabSubmission, at: number, inputs: Inputs): Findin
 /** A form puts all of a student's files in one submission, which gets the time of their last response. */
 function checkVersions(work: LabSubmission, at: number, inputs: Inputs): Finding {
   const { versions, labTime, settings } = inputs
-  const { from, firstResponseAt } = labTime(work)
-  if (from === 'platform') return undefined
-  const couldBeAt = (time: number): boolean => changesBest(work, (each) => (each === work ? time : undefined), inputs)
-  const earlier = versions.filter((each) => isGiven(labTime(each)) && labTime(each).at! < at)
-  const submitted = `"${uploadName(work)}" counts as submitted at ${describeTime(at, settings.timeZone)}`
-  const other = work.passedOver?.find(({ hash }) => !earlier.some((each) => contentHash(each) === hash))
-  if (other !== undefined && couldBeAt(0)) {
-    const reasons = [
-      `${submitted}, which costs points, but it has several versions of this lab, and one may have been submitted earlier`,
-      `to grade another, put its time in the assignment's roster, with a "submission" such as ${uploadName(work)}/${other.path}`,
-    ]
-    return { kind: 'version', reasons }
-  }
-  if (firstResponseAt === undefined || earlier.length > 0 || !couldBeAt(firstResponseAt)) return undefined
+  const isStored = (hash: string): boolean =>
+    versions.some((each) => contentHash(each) === hash && isGiven(labTime(each)) && labTime(each).at! < at)
+  const other = work.passedOver?.find(({ hash }) => !isStored(hash))
+  if (other === undefined || labTime(work).from === 'platform' || !wouldGain(work, 0, inputs)) return undefined
   const reasons = [
-    `${submitted}, but the roster has another row at ${describeTime(firstResponseAt, settings.timeZone)}, which would cost fewer points`,
-    `if that's the time of this code, grade again with ${setTimeOption(work, firstResponseAt, settings.timeZone)}`,
+    `"${uploadName(work)}" counts as submitted at ${describeTime(at, settings.timeZone)}, which costs points, ` +
+      'but it has several versions of this lab, and one may have been submitted earlier',
+    `to grade another, put its time in the assignment's roster, with a "submission" such as ${uploadName(work)}/${other.path}`,
+  ]
+  return { kind: 'version', reasons }
+}
+
+/** If a student has an upload without a time, their earlier response is more likely that one's. */
+function checkResponses(work: LabSubmission, at: number, inputs: Inputs): Finding {
+  const { versions, labTime, settings } = inputs
+  const times = versions.map(labTime)
+  const [first] = versions.flatMap(({ shownTime }) => shownTime?.firstResponseAt ?? [])
+  if (first === undefined || times.some((time) => isGiven(time) && time.at <= first)) return undefined
+  const isLikeliest = !isGiven(labTime(work)) || times.every(isGiven)
+  if (!isLikeliest || first >= at || !wouldGain(work, first, inputs)) return undefined
+  const reasons = [
+    `"${uploadName(work)}" counts as submitted at ${describeTime(at, settings.timeZone)}, ` +
+      `but the roster also has a row at ${describeTime(first, settings.timeZone)}, which would cost fewer points`,
+    `if that's the time of this code, grade again with ${setTimeOption(work, first, settings.timeZone)}`,
   ]
   return { kind: 'response', reasons }
+}
+
+function wouldGain(work: LabSubmission, earlierAt: number, inputs: Inputs): boolean {
+  return changesBest(work, (each) => (each === work ? earlierAt : undefined), inputs)
 }
 
 /** Whether other times would change the grade, with any number of late days, and `work` is the best in either case. */

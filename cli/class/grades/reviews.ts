@@ -27,8 +27,8 @@ export interface Review {
   readonly isAboutFiles?: true
   /** Set if it's about a stored upload or a time. It identifies the review from one run to the next. */
   readonly timeKey?: string
-  /** If many students have a review with this key, they share one entry. */
-  readonly sharedKey?: string
+  /** Students with the same `key` can share one entry. If each has a fix of their own, it takes most of the class. */
+  readonly shared?: { readonly key: string; readonly hasOwnFix: boolean }
   /** The IDs of the uploads whose stored time it compares with the files. */
   readonly uploadIds?: readonly string[]
   /** Set if it has a `timeKey`, but also has reasons that a manual grade would settle. */
@@ -99,8 +99,8 @@ function reviewTimes(
 ): Review[] {
   if (grade.points === null || grade.byHand !== undefined) return []
   const assumed = assumptions.map(({ kind, key, reasons }): Review => {
-    const sharedKey = `${kind} ${settings.labs.join()}`
-    return { student, lab, grade, reasons, isQuestion: false, timeKey: key, sharedKey, mayBeTooLow: kind === 'version' }
+    const shared = { key: `${kind} ${settings.labs.join()}`, hasOwnFix: kind !== 'time of day' }
+    return { student, lab, grade, reasons, isQuestion: false, timeKey: key, shared, mayBeTooLow: kind === 'version' }
   })
   const noted = timeNotes.map((note) => {
     const reasons = describeTimeNote(note, settings.timeZone)

@@ -75,9 +75,9 @@ export function renderClassPage(data: PageData): string {
   const content = html`<h1>Class summary</h1>
     <p class="soft">${settings.labs.join(', ')}</p>
     <nav>${shownSections.map(([id, name]) => html`<a href="#${id}">${name}</a>`)}</nav>
-    ${reviewSection(data.grades, data.out)}${platformDoubtSection(data.grades.platformDoubts ?? [], data.grades.all.length)}
-    ${doubtSection(data.grades)}${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)}
-    ${uploadsSection(uploads)} ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)}
+    ${doubtSection(data.grades)}${reviewSection(data.grades, data.out)}${platformDoubtSection(data.grades.platformDoubts ?? [], data.grades.all.length)}
+    ${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)} ${uploadsSection(uploads)}
+    ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)}
     ${list('Submissions', settings.summary ?? [])} ${historySection(uploadRows, settings.timeZone)} ${tasks(data.items)}
     ${failures(data.failures)} ${similaritySection(data.similarities)} ${medals}${examsSection(examined)}
     ${environmentSection(data)}`

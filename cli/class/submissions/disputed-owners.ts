@@ -21,23 +21,18 @@ export function describeDisputedOwners(submissions: readonly Submission[], match
     if (owners.length === 0) continue
     const getsIt = (student: Student): boolean => owners.some((owner) => areTeammates(owner, student))
     const shown = `"${fullLine(name)}"`
-    // The roster's "submission" column overrides a name, but it can't say that a partner was left out on purpose.
+    // A "submission" cell overrides the names, but one partner's cell also takes the upload from the others.
     const isAssigned = matches.files.has(name)
     if (named.length > 1) {
       const missed = named.filter((person) => {
         const ids = findPartner(person)
-        if (ids === undefined) return owners.length < named.length
-        return students.some((student) => ids.includes(student.id) && !getsIt(student))
+        if (ids === undefined) return !isAssigned
+        return students.some((student) => ids.includes(student.id) && student.submission === '' && !getsIt(student))
       })
       if (missed.length > 0) leftOut.push(`${formatNames(missed.map(describePerson))} in ${shown}`)
     }
-    if (groups.length === 0 || isAssigned) continue
-    const isSplit = !owners.every((owner) => areTeammates(owner, owners[0]!))
-    const uploader = findCanvasUser(submission, students)
-    if (isSplit) regrouped.push(`${shown} is from ${owners.map(describeMember).join(' and ')}`)
-    else if (uploader && !getsIt(uploader)) regrouped.push(`${shown} has the user ID of ${describeMember(uploader)}`)
-    else if (namesOtherGroup(submission, owners[0]!, groups))
-      regrouped.push(`${shown} is from ${describeMember(owners[0]!)}`)
+    const conflict = groups.length === 0 || isAssigned ? undefined : findConflict(submission, owners, students, groups)
+    if (conflict !== undefined) regrouped.push(`${shown} ${conflict}`)
   }
   const line = (problem: string, items: readonly string[], fix: string): string[] =>
     items.length === 0 ? [] : [`${problem}: ${items.join('; ')}. ${fix}`]
@@ -48,9 +43,9 @@ export function describeDisputedOwners(submissions: readonly Submission[], match
       "If the groups have changed, correct this assignment's.",
     ),
     ...line(
-      'These submitters match no student who gets their upload',
+      "These submitters don't get their upload",
       leftOut,
-      `To count it for them, put its name in every partner's "submission" cell in the assignment's roster.`,
+      'Give the assignment a roster with the columns "id" and "submission", and a row for every partner whom the upload counts for.',
     ),
   ]
 }
@@ -67,10 +62,21 @@ function partnerFinder(
   return (person) => ids?.get(String(partners.indexOf(person)))
 }
 
-/** Canvas names a group's upload after the group, with one member's user ID. On Moodle, that ID is the group's. */
-function findCanvasUser({ owners, paths = [] }: Submission, students: readonly Student[]): Student | undefined {
-  if (!paths.some(isCanvasName)) return undefined
-  return students.find(({ number }) => number !== undefined && number === owners[0]?.number)
+/** Says how an upload contradicts the groups, as the end of a sentence that starts with its name. */
+function findConflict(
+  submission: Submission,
+  owners: readonly Student[],
+  students: readonly Student[],
+  groups: readonly string[],
+): string | undefined {
+  const first = owners[0]!
+  if (!owners.every((owner) => areTeammates(owner, first))) return `is from ${owners.map(describeMember).join(' and ')}`
+  if (namesOtherGroup(submission, first, groups)) return `is from ${describeMember(first)}`
+  // Canvas names a group's upload after the group, with one member's user ID. On Moodle, that ID is the group's.
+  if (first.number === undefined || !submission.paths?.some(isCanvasName)) return undefined
+  const user = students.find(({ number }) => number === submission.owners[0]?.number)
+  if (user === undefined) return first.group === '' ? undefined : "has a user ID that isn't in the roster"
+  return areTeammates(user, first) ? undefined : `has the user ID of ${describeMember(user)}`
 }
 
 /** Brightspace and older Moodle versions put the group before the submitter's name. */

@@ -5,16 +5,20 @@ import type { Doubt } from '../grades/class-settings.ts'
 import type { CountedWork } from '../grades/counted-work.ts'
 import { haveSameProgram } from '../grades/lab-program.ts'
 import { describeUnmatched } from '../grades/ownership.ts'
-import type { StudentGrade } from '../grades/student-grade.ts'
-import { displayName } from '../roster/student.ts'
+import { displayName, type Student } from '../roster/student.ts'
 import { isGradable, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
-import { activeAssignments, type StoredTerm } from './assignment.ts'
+import { activeAssignments, type LabAssignment, type StoredTerm } from './assignment.ts'
 import { countedLabSubmissions, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
 
 /** @param graded empty in a dry run, which can't tell whose upload counts */
 export function listDoubts(term: StoredTerm, graded: readonly GradedAssignment[]): Doubt[] {
   const shared = graded.flatMap((each) => findLostUploads(term, each))
-  return [...(term.settings.doubts ?? []), ...findSkippedQuestions(term), ...shared]
+  return [
+    ...(term.settings.doubts ?? []),
+    ...activeAssignments(term).flatMap(findUnlikelyGroups),
+    ...findSkippedQuestions(term),
+    ...shared,
+  ]
 }
 
 /** Marks a question that would have stopped the run, or left a grade empty. */
@@ -33,11 +37,25 @@ function findSkippedQuestions(term: StoredTerm): Doubt[] {
       ...grades.unmatched.map(describeUnmatched),
       ...Array.from(
         Map.groupBy(questioned, ({ question }) => question!),
-        ([question, all]) => `${listNames(all)}: ${fullLine(question)}`,
+        ([question, all]) => `${listNames(all.map(({ student }) => student))}: ${fullLine(question)}`,
       ),
     ]
     return questions.map((question) => ({ assignment: assignment.name, text: markSkipped(`${question}.`) }))
   })
+}
+
+/** Other ways to write "no group" than a blank cell. A real team could have such a name, so we don't act on it. */
+const noGroup =
+  /^(?:\p{P}+|(?:solo|alone|individual(?:ly)?|none|no ?(?:group|team)|ungrouped|unassigned|tbd|n\.?a)\.?)$/iu
+
+function findUnlikelyGroups({ name, settings }: LabAssignment): Doubt[] {
+  const groups = Map.groupBy(settings.roster ?? [], ({ group }) => group)
+  return [...groups]
+    .filter(([group, members]) => noGroup.test(group) && members.length > 1)
+    .map(([group, members]) => ({
+      assignment: name,
+      text: `"${fullLine(group)}" counts as a group, so ${listNames(members)} share their uploads. If they work alone, give them no group.`,
+    }))
 }
 
 /** Teammates may well upload different code, but it's also the only sign that a group is wrong. */
@@ -54,7 +72,8 @@ function findLostUploads(term: StoredTerm, { assignment, grades }: GradedAssignm
     return parts.some(({ score, byHand }, i) => score !== null && byHand === undefined && hasLost(own, counted[i]!))
   })
   if (losers.length === 0) return []
-  const text = `A teammate's different code counts instead of their own upload for ${listNames(losers)}. Check that their groups are right.`
+  const names = losers.map(({ student }) => displayName(student) + (student.group && ` in group ${student.group}`))
+  const text = `A teammate's different code counts instead of their own upload for ${formatNames(names, Infinity)}. Check that their groups are right.`
   return [{ assignment: assignment.name, text }]
 }
 
@@ -63,7 +82,6 @@ function hasLost(own: readonly LabSubmission[], { lab, labSubmission: counted, i
   return isWork && versions.length > 0 && !versions.some((each) => each === counted || haveSameProgram(each, counted!))
 }
 
-function listNames(grades: readonly StudentGrade[]): string {
-  const names = grades.map(({ student }) => displayName(student))
-  return formatNames(names, Infinity)
+function listNames(students: readonly Student[]): string {
+  return formatNames(students.map(displayName), Infinity)
 }

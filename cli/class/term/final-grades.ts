@@ -57,8 +57,9 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], p
     ...final.assignments.flatMap(reviewGroups),
   ]
   const unexcused = reviews.filter((each) => !stored.assignments.some((assignment) => excuses(assignment, each)))
+  const byDoubt = Map.groupBy(unexcused, (each) => each.shared?.key ?? each)
   const relevant = [
-    ...[...Map.groupBy(unexcused, (each) => each.sharedKey ?? each).values()].flatMap((all) => sayOnce(all)),
+    ...[...byDoubt.values()].flatMap((all) => sayOnce(all, all[0]!.shared?.hasOwnFix ? final.rows.length / 2 : 0)),
     ...reviewAnswers(final.rows, scoredAssignments(stored)),
   ]
   const timeReviews = new Map(

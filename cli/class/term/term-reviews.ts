@@ -178,7 +178,7 @@ function isAheadByLateDays(better: MemberGrade, own: MemberGrade): boolean {
 const maxSeparateEntries = 3
 
 /** Gives the students with the same doubt one entry, unless there are few of them, or at most `maxSeparate`. */
-export function sayOnce(reviews: readonly Review[], maxSeparate = 0): readonly Review[] {
+export function sayOnce(reviews: readonly Review[], maxSeparate: number): readonly Review[] {
   const [first] = reviews
   const names = [...new Set(reviews.map(({ student }) => displayName(student)))]
   if (first === undefined || names.length <= Math.max(maxSeparateEntries, maxSeparate)) return reviews

@@ -46,6 +46,17 @@ describe("a form's responses", () => {
     expect(runs.weekScores.slice(0, 2)).toEqual(['10', '5'])
   })
 
+  it('offer an earlier row to the upload that has no time', async () => {
+    const runs = new WeekRuns()
+    const files = {
+      'gossip - ann.ts': { text: weak, time: Date.UTC(2026, 10, 20) },
+      'gossip - ann(1).ts': { text: strong, time: Date.UTC(2026, 10, 21) },
+    }
+    const output = await runs.week(files, { times: 'id,handed_in\nann,2026-11-09 10:00\nann,2026-11-18 10:00' })
+    await runs.gradeFile(undefined, { setTime: /(?<=--set-time )\w+=2026\S+/.exec(output)![0] })
+    expect(runs.weekScores[0]).toBe('10')
+  })
+
   it('list a late student who also has an earlier row, but nobody who is on time', async () => {
     const times = 'id,handed_in\nann,2026-11-08 10:00\nann,2026-11-09 10:00\nbob,2026-11-12 10:00\nbob,2026-11-09 10:00'
     expect(await listed(uploads, { times })).toEqual(['bob'])

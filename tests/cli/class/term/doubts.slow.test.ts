@@ -1,4 +1,4 @@
-import { mkdirSync, statSync, utimesSync } from 'node:fs'
+import { mkdirSync, statSync, symlinkSync, utimesSync } from 'node:fs'
 import { zipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { planGrading } from '../../../../cli/class/plan-grading.ts'
@@ -29,6 +29,14 @@ describe('a group', () => {
     expect(runs.weekScores).toEqual(['25', '10', '0'])
   })
 
+  it.each([
+    ['Solo', ['"Solo" counts as a group, so ann, cem share their uploads']],
+    ['--', ['"--" counts as a group, so ann, cem share their uploads']],
+    ['Han Solo', []],
+  ])('named %j gets %j', async (name, expected) => {
+    expect(await doubts(uploads, { roster: `id,group\nann,${name}\nbob,tbd\ncem,${name}` })).toEqual(expected)
+  })
+
   it("loses a member who has a dash in the assignment's roster", async () => {
     const runs = new WeekRuns()
     await runs.week(uploads, { roster: teams, times: 'id,group\nbob,-' })
@@ -38,9 +46,9 @@ describe('a group', () => {
   it('gets a line in every run and in index.html if an upload loses to different code', async () => {
     const runs = new WeekRuns()
     const files = { ...uploads, 'cem/gossip.ts': onTime(weak), 'dan/gossip.ts': onTime(weak) }
-    expect(doubtsIn(await runs.week(files, { roster: teams }))).toEqual([lost('bob')])
-    expect(doubtsIn((await runs.gradeFile()).output)).toEqual([lost('bob')])
-    expect(pageText(runs.read('index.html'))).toContain(`## Assumptions to check\nweek\n${lost('bob')}`)
+    expect(doubtsIn(await runs.week(files, { roster: teams }))).toEqual([lost('bob in group red')])
+    expect(doubtsIn((await runs.gradeFile()).output)).toEqual([lost('bob in group red')])
+    expect(pageText(runs.read('index.html'))).toContain(`## Assumptions to check\nweek\n${lost('bob in group red')}`)
     await runs.set('bob', '10')
     expect(doubtsIn((await runs.gradeFile()).output)).toEqual([])
   })
@@ -52,11 +60,13 @@ describe('a group', () => {
 
 describe('the people whom an upload names', () => {
   const disagree = (text: string) => `These uploads disagree with your groups: ${text}`
+  const leftOut = (name: string) => `These submitters don't get their upload: ${name} in "submission_1"`
   const groups = { roster: canvas, entry: 'groups: { red: [ann, bob], blue: [cem] }' }
 
   it.each([
     ['blue_102_7_gossip.ts', [disagree('"blue_102" has the user ID of Bob Birch (102) in group red')]],
     ['red_102_7_gossip.ts', []],
+    ['red_199_7_gossip.ts', [disagree(`"red_199" has a user ID that isn't in the roster`)]],
     ['blue_102_assignsubmission_file/gossip.ts', []],
     [
       'blue-Bob Birch_102_assignsubmission_file/gossip.ts',
@@ -71,14 +81,15 @@ describe('the people whom an upload names', () => {
     [['ann', 'bob'], []],
     [['ann', 'cem'], [disagree('"submission_1" is from ann in group red and cem in group blue')]],
     [['ann', 'eve'], [disagree('"submission_1" is from ann in group red and eve in no group')]],
-    [['ann', 'Bobby'], ['These submitters match no student who gets their upload: Bobby in "submission_1"']],
+    [['ann', 'Bobby'], [leftOut('Bobby')]],
   ])('as partners %j give %j', async (partners, expected) => {
     expect(await doubts(gradescope([strong, partners]), { roster: teams })).toEqual(expected)
   })
 
   it.each([
-    ['bob,submission_1', ['These submitters match no student who gets their upload: ann, Bobby in "submission_1"']],
+    ['bob,submission_1', [leftOut('ann')]],
     ['ann,submission_1\nbob,submission_1', []],
+    ['ann,submission_1', []],
   ])('are compared with the "submission" cells %j', async (rows, expected) => {
     expect(await doubts(gradescope([strong, ['ann', 'Bobby']]), { times: `id,submission\n${rows}` })).toEqual(expected)
   })
@@ -86,7 +97,7 @@ describe('the people whom an upload names', () => {
 
 describe('a class without a time zone', () => {
   const assumed =
-    'The class has no time zone, so Peerlab assumes UTC, but another zone would change the late penalty for bob'
+    'The class has no time zone, so Peerlab assumes UTC, but another zone could change the late penalty for bob'
 
   it.each([
     ['2026-11-10', '2026-11-10 21:30:00 -08:00', [assumed]],
@@ -120,13 +131,13 @@ describe('a download from before the deadline', () => {
   }
 
   const early = (whose: string) =>
-    `9.zip was saved at 2026-11-09 00:00 UTC, before the deadline${whose}, so it lacks any later work. Download it again.`
+    `The download "9.zip" was saved at 2026-11-09 00:00 UTC, before the deadline${whose}, so it may lack work. Download it again.`
 
   it.each([
     ['due: 2026-11-10, submissions: 9.zip', 12, [early('')]],
     ['due: 2026-11-10, submissions: 9.zip', 10, []],
     ['due: 2026-11-10, submissions: [9.zip, 11.zip]', 12, []],
-    ['due: 2026-11-08, submissions: 9.zip, extensions: { ann: 2 days, bob: 2 days }', 12, [early(' for bob')]],
+    ['due: 2026-11-08, submissions: 9.zip, extensions: { ann: 2 days, bob: 2 days }', 12, [early(' for ann, bob')]],
   ])('with %s, on day %d, gets %j', async (entry, today, expected) => {
     const runs = new WeekRuns()
     for (const day of [9, 11]) {
@@ -144,6 +155,7 @@ describe('a download from before the deadline', () => {
   ])('is a directory that was made %d hours before it, whatever its dates say', async (hours, count) => {
     const runs = new WeekRuns()
     mkdirSync(runs.path('subs/ann'), { recursive: true })
+    symlinkSync('loop', runs.path('subs/loop'), 'junction')
     for (const path of ['subs/ann', 'subs']) utimesSync(runs.path(path), 0, 0)
     const due = statSync(runs.path('subs')).ctimeMs + hours * hourMs
     const entry = `due: ${new Date(due).toISOString()}, submissions: subs`
@@ -171,4 +183,16 @@ it.each([
     'Bob Birch (102): 03-gossip: gossip.ts is missing (found notes.pdf)',
     'Cem Cedar (103): no submission found, but an unmatched one might belong to this student: zed',
   ])
+})
+
+it("keeps an earlier assignment's doubts when flags grade the next one", async () => {
+  const runs = new WeekRuns('id\nann\nbob')
+  await runs.grade('first', gradescope([strong, ['ann', 'Bobby']]), { due: '2026-11-10' })
+  const next = { 'ann/download.ts': 'export class Downloader {}' }
+  const { output } = await runs.grade('next', next, {
+    labs: '01-download,03-gossip',
+    due: '2026-11-17',
+    roster: runs.path('roster.csv'),
+  })
+  expect(output).toContain(`  03-gossip: These submitters don't get their upload: Bobby in "submission_1".`)
 })
