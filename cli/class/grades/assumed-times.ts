@@ -23,7 +23,7 @@ interface Inputs extends NoteInputs {
 
 export function findAssumptions(inputs: Inputs): Assumption[] {
   if (inputs.settings.late === null) return []
-  return inputs.versions.flatMap((work) => {
+  return [...new Set(inputs.versions)].flatMap((work) => {
     const { at, setWhile } = inputs.labTime(work)
     if (at === null || setWhile !== undefined) return []
     const findings = [
@@ -52,7 +52,7 @@ function checkFileDate(work: LabSubmission, at: number, inputs: Inputs): Finding
   const reasons = [
     `"${uploadName(work)}" counts as submitted at its file date, ${describeTime(at, settings.timeZone)}, ` +
       `but the roster has ${describeTime(handedIn, settings.timeZone)} for ${displayName(submitter)}, which would cost points`,
-    `the grade is right if that's another upload's time, but if it's this code's, grade again with ${setTimeOption(work, handedIn, settings.timeZone)}`,
+    `if that's another upload's time, do nothing, but if it's this code's, grade again with ${setTimeOption(work, handedIn, settings.timeZone)}`,
   ]
   return { kind: 'file date', reasons }
 }
