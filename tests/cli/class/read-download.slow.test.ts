@@ -109,6 +109,8 @@ it("doesn't grade the file that the roster chose for one lab as another that has
     'ann/b/gossip.ts': gossipWith('deliver', 'spread'),
     'ann/download.ts': 'export class Downloader {}',
   }
-  const { scores } = await graded(files, 'id,submission\nann,ann/download.ts', { labs: '01-download,03-gossip' })
-  expect(scores).toEqual({ ann: 25 })
+  const { account } = await graded(files, 'id,submission\nann,ann/download.ts', { labs: '01-download,03-gossip' })
+  expect(account.split('\n').at(-1)).toBe(
+    'ann, 03-gossip: graded b/gossip.ts instead of a/gossip.ts, because no version does better on the public tests (25 points, against 10).',
+  )
 })
