@@ -29,10 +29,12 @@ export function describeAssumedZone(overview: ClassOverview): string[] {
     const offsets = time.from === 'platform' ? platformOffsetsMs : [offsetOf(time.text ?? '') ?? []].flat()
     // We don't store whether an extension's date had an offset.
     const deadlineOffsetMs = student.extension && 'until' in student.extension ? undefined : dueOffsetMs
-    if (offsets.length > 0 === (deadlineOffsetMs !== undefined)) return false
+    const timeHasOffset = offsets.length > 0
+    const deadlineHasOffset = deadlineOffsetMs !== undefined
+    if (timeHasOffset === deadlineHasOffset) return false
     const penaltyAfter = (shiftMs: number): number =>
       measureLateness(student, { ...time, at: time.at + shiftMs }, overview).penalty
-    const shifts = deadlineOffsetMs === undefined ? [minOffsetMs, ...offsets] : [-maxOffsetMs, -deadlineOffsetMs]
+    const shifts = deadlineHasOffset ? [-maxOffsetMs, -deadlineOffsetMs] : [minOffsetMs, ...offsets]
     return shifts.some((shiftMs) => penaltyAfter(shiftMs) !== penaltyAfter(0))
   }
   const affected = grades.all.flatMap(({ student }) => {
