@@ -45,7 +45,8 @@ const settledPath = refDebounced(path, urlDebounceMs)
 const router = useRouter()
 let isMounted = true
 onBeforeUnmount(() => (isMounted = false))
-watch(settledPath, (next) => isMounted && router.replace(next))
+// The user may have left, or opened a broken link, since the edit.
+watch(settledPath, (next) => isMounted && props.problem === undefined && router.replace(next))
 watch(linked, (next) => {
   if (next !== undefined && pathOf(next) !== settledPath.value) editor.open(next.run, '', next.puzzle)
 })

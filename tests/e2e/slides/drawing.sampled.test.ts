@@ -60,6 +60,15 @@ test('a user solves two puzzles with the keyboard and the mouse, and copies a li
   await heard(page).toContain('With d down, the rumor reaches 6 of 13 nodes')
 })
 
+test("an edit's delayed update of the URL doesn't replace a broken link that was opened since", async () => {
+  const page = await visitor.open('#/playground')
+  const broken = '#/playground/gossip?drawing=broken'
+  await node(page, 'd').press('Enter')
+  // The page's timers fire in order, so this one follows the update.
+  await page.evaluate(`location.hash = '${broken}'; new Promise((resolve) => setTimeout(resolve, 500))`)
+  expect(new URL(page.url()).hash).toBe(broken)
+})
+
 test('a reload and a copied link keep the puzzle, and a pause before a drag crashes nothing', async () => {
   const page = await visitor.open('#/playground?puzzle=4')
   async function hold(name: string): Promise<void> {
