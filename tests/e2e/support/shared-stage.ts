@@ -1,6 +1,6 @@
 import { inject } from 'vitest'
 import { starterCodeOf } from '../../../cli/present/start/starter-code.ts'
-import { projectRoot } from '../../../cli/shared/project.ts'
+import { workspaceRoot } from '../../../cli/shared/project.ts'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import { bundleUpload } from '../../../cli/grading/bundle-upload.ts'
 import { recordingMaker } from '../../../recording/make-recordings.ts'
@@ -23,7 +23,7 @@ export async function serveDeck(deck: string, port: number, store?: Store): Prom
     runLive: async () => ({}),
     bundleFile: bundleForSlide,
     bundleSent: bundleUpload,
-    workspace: projectRoot,
+    workspace: workspaceRoot,
     port,
     shows: deck,
     entry: 'slides.md',
