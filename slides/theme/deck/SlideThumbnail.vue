@@ -13,6 +13,8 @@ const { slides } = useNav()
 const standIn = useStandInTitle(() => no)
 const hasDemo = ref(false)
 provideHost({ onDemo: () => (hasDemo.value = true) })
+// An author's save can move the demo to another slide.
+import.meta.hot?.on('vite:afterUpdate', () => (hasDemo.value = false))
 
 const heading = computed((): string => {
   const { title = '', frontmatter } = slides.value[no - 1]!.meta.slide
