@@ -93,21 +93,24 @@ export const patches: readonly Patch[] = [
   },
   {
     files: ['pages/notes.vue'],
-    reason: 'Only the dev server can save notes.',
-    replacements: [['<IconButton title="Edit notes"', '<IconButton v-if="__DEV__" title="Edit notes"']],
+    reason: "The page links to the notes editor, and doesn't follow an author's saves.",
+    replacements: [
+      ['<IconButton title="Edit notes"', '<IconButton v-if="false" title="Edit notes"'],
+      ['import Modal', "import { useDynamicSlideInfo } from '../composables/useSlideInfo'\nimport Modal"],
+      ['sharedState.page)', 'sharedState.page || 1)'], // It's 0 until a window shows a slide.
+      ['const showHelp', 'const { info } = useDynamicSlideInfo(pageNo)\nconst showHelp'],
+      [/currentRoute\?\.meta\.slide\.note/g, 'info?.note'],
+    ],
   },
   {
-    files: ['pages/notes-edit.vue'],
-    reason: 'Slidev saves every note after each edit. The writes race, which loses text and restarts the server.',
-    replacements: [
-      [
-        'const showHelp',
-        'const saved = new Map(slides.value.map(({ no, meta }) => [no, meta.slide.note?.trim()]))\nconst showHelp',
-      ],
-      ['if (slide) {', 'if (slide && note !== saved.get(no)) {\n        saved.set(no, note)'],
-      // The next edit retries a failed save.
-      ['.update({ note })', '.update({ note }).catch(() => saved.delete(no))'],
-    ],
+    files: ['internals/ContextMenu.vue', 'setup/context-menu.ts'],
+    reason: 'Even with `editor: false`, the context menu offers the side editor, and a button that rewrites the deck.',
+    replacements: [[/(?<=v-if="|show: )__DEV__/g, 'false']],
+  },
+  {
+    files: ['state/storage.ts'],
+    reason: 'If the side editor was left open, Slidev would keep the toolbar up and ignore clicks in the margin.',
+    replacements: [[/useLocalStorage\('slidev-show-editor'.*/g, 'ref(false)']],
   },
   {
     files: ['logic/dark.ts', 'state/storage.ts'],
@@ -212,11 +215,10 @@ export const patches: readonly Patch[] = [
   },
   {
     files: ['pages/overview.vue'],
-    reason: 'A build has the notes only as HTML, so /overview grays them out, counts no words, and discards edits.',
+    reason: "The page edits notes, opens our copy of an author's deck in their editor, and counts no words in a build.",
     replacements: [
-      ['import NoteEditable', "import NoteStatic from '../internals/NoteStatic.vue'\nimport NoteEditable"],
-      ['const cardWidth', 'const Notes = __DEV__ ? NoteEditable : NoteStatic\nconst cardWidth'],
-      ['<NoteEditable', '<Notes'],
+      [/NoteEditable/g, 'NoteStatic'],
+      ['__DEV__ && route.meta?.slide', "__DEV__ && !route.meta.slide.filepath.includes('.peerlab')"],
       ["slide?.note || ''", "slide?.noteHTML?.replace(/<[^>]*>/g, ' ') ?? ''"],
     ],
   },

@@ -4,8 +4,6 @@
  */
 import type { ComputedRef, Ref } from 'vue'
 
-/** The deck's headmatter. */
-export const configs: { readonly editor: boolean }
 export function useIsSlideActive(): ComputedRef<boolean>
 export function useDarkMode(): { readonly isDark: Ref<boolean> }
 export function useNav(): {

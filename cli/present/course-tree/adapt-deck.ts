@@ -4,7 +4,7 @@ import { failIn } from '../../shared/yaml-file.ts'
 import { parseYamlDocument } from '../../shared/yaml-limits.ts'
 
 /** The settings that apply to a whole presentation, and that the course's theme therefore decides. */
-const designKeys = ['addons', 'fonts', 'favicon', 'canvasWidth', 'aspectRatio', 'routerMode']
+const designKeys = ['addons', 'fonts', 'favicon', 'canvasWidth', 'aspectRatio', 'routerMode', 'editor']
 
 /** Gives an ordinary Slidev deck the headmatter that makes it a module of the course. */
 export function adaptDeck(id: string, source: string): string {
@@ -17,9 +17,8 @@ export function adaptDeck(id: string, source: string): string {
       `slides/${id}/slides.md:${(error?.linePos?.[0].line ?? 1) + 1}: The front matter isn't valid YAML.`,
       'Write each setting as "name: value", and put quotes around a value that contains a colon.',
     )
-  // Slidev's editor would save to our copy of the deck, where the author's changes would be lost.
-  for (const [key, value] of Object.entries({ theme: '../theme', module: id, editor: false }))
-    headmatter.set(key, value)
+  headmatter.set('theme', '../theme')
+  headmatter.set('module', id)
   for (const key of designKeys) headmatter.delete(key)
   if (!headmatter.has('layout') && !headmatter.has('src')) {
     headmatter.set('layout', 'cover')

@@ -65,10 +65,7 @@ export function courseFiles(): CourseFiles {
   separateHints(files)
   for (const [path, text] of moduleLists(projectRoot, contents)) files.set(path, Buffer.from(text))
   const usesTwoslash = added.some((path) => files.get(path)?.includes('twoslash'))
-  const course = String(files.get('slides/course.md'))
-    // Slidev's editor would save to this copy, where the changes would be lost.
-    .replace('---\n', '---\neditor: false\n')
-    .replace('twoslash: false', `twoslash: ${usesTwoslash}`)
+  const course = String(files.get('slides/course.md')).replace('twoslash: false', `twoslash: ${usesTwoslash}`)
   files.set('slides/course.md', Buffer.from(course))
   // Slidev rejects code snippets from outside the npm workspace.
   files.set('package.json', Buffer.from(JSON.stringify({ private: true, type: 'module', workspaces: [] })))

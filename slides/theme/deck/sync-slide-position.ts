@@ -15,7 +15,7 @@ import { shareState } from './share-state.ts'
 /** Slidev uses this placeholder until it has rendered a slide and counted its clicks, and then corrects the URL. */
 const unknownClicks = 999_999
 
-const presenterRoutes = ['presenter', 'notes', 'notes-edit', 'overview', 'entry']
+const presenterRoutes = ['presenter', 'notes', 'overview', 'entry']
 
 /** A proxy's WebSocket may never connect, so the server puts that refusal in the page. */
 const isRefused = (): boolean => isProxied || room.isRefused.value

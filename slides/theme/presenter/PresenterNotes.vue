@@ -1,11 +1,10 @@
 <!-- One slide's speaker notes. The script follows the clicker, and scrolls so that the current beat is in view. -->
 <script setup lang="ts">
-import { configs, useNav } from '@slidev/client'
+import { useNav } from '@slidev/client'
 import { useSlideInfo } from '@slidev/client/composables/useSlideInfo.ts'
 import NoteDisplay from '@slidev/client/internals/NoteDisplay.vue'
-import NoteEditable from '@slidev/client/internals/NoteEditable.vue'
 import { presenterNotesFontSize } from '@slidev/client/state/index.ts'
-import { computed, ref, useTemplateRef } from 'vue'
+import { computed, useTemplateRef } from 'vue'
 import { markScript } from '../../../course/decks/script.ts'
 import { pendingRun, slideProgress } from '../../../ui/room/clicker.ts'
 import RunProgress from '../captions/RunProgress.vue'
@@ -20,10 +19,6 @@ const { info } = useSlideInfo(no)
 const html = computed(() => markScript(info.value?.noteHTML ?? '', slideProgress(deck)))
 const run = computed(pendingRun)
 useScrollToBeat(useTemplateRef<HTMLElement>('root'), [html, presenterNotesFontSize])
-
-/** On the development server, authors can edit the notes in place. */
-const canEdit = import.meta.hot !== undefined && Boolean(configs.editor)
-const isEditing = ref(false)
 </script>
 
 <template>
@@ -31,14 +26,11 @@ const isEditing = ref(false)
     <div v-if="run" class="script-wait" role="status">
       <RunProgress :run="run" :labels="strings.stage.wait" />
     </div>
-    <NoteEditable v-if="isEditing" v-model:editing="isEditing" :no="no" class="notes-editor" />
     <NoteDisplay
-      v-else
       :note="info?.note"
       :note-html="html"
       :clicks-context="deck.clicksContext.value"
       :style="{ fontSize: `${presenterNotesFontSize}em` }"
-      @dblclick="isEditing = canEdit"
     />
   </section>
 </template>
@@ -63,10 +55,5 @@ const isEditing = ref(false)
   background: var(--panel);
   color: var(--tone-bad);
   font-weight: 600;
-}
-
-.notes-editor {
-  width: 100%;
-  height: 100%;
 }
 </style>

@@ -11,11 +11,10 @@ const changedRoutes = new Map<unknown, object>([
   // Slidev loads this page lazily, which delays the first slide by a round trip.
   ['play', { path: `/${slideParameter}`, component: Play }],
   ['presenter', { path: `/presenter/${slideParameter}`, component: () => import('../presenter/PresenterView.vue') }],
+  // Slidev's editors overwrite an author's changes, so the theme has none.
+  ['notes-edit', { redirect: '/notes' }],
   ['NotFound', { component: () => import('../pages/MissingSlide.vue') }],
 ])
-
-// Only the dev server can save notes.
-if (import.meta.hot === undefined) changedRoutes.set('notes-edit', { redirect: '/notes' })
 
 /** A published site has its start page in index.html. If there's nothing to choose, both paths open the slides. */
 function startRoutes(): RouteRecordRaw[] {

@@ -109,6 +109,10 @@ describe('adaptDeck()', () => {
     expect(adapted).not.toContain('addons')
   })
 
+  test("ignores a deck's request for Slidev's editor, which would save to our copy", () => {
+    expect(adaptDeck('ring', '---\neditor: true\n---\n# Ring\n')).toBe(adaptDeck('ring', '# Ring\n'))
+  })
+
   test('names the line of a YAML error', () => {
     expect(() => adaptDeck('ring', '---\ninfo: a\ntitle: Rings: a tour\n---\n')).toThrow('slides/ring/slides.md:3:')
   })

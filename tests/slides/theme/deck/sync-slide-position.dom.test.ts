@@ -7,7 +7,7 @@ import { settle } from '../../../ui/support/page.ts'
 import { joinRoom } from '../../../ui/support/room.ts'
 
 const slides = ref(['One', 'Two', undefined, 'Four'].map((title, i) => ({ no: i + 1, meta: { slide: { title } } })))
-const pages = ['notes', 'notes-edit', 'overview', 'entry', 'glossary']
+const pages = ['notes', 'overview', 'entry', 'glossary']
 const routes = [
   ...pages.map((name) => ({ name, path: `/${name}` })),
   ...['presenter', 'print'].map((name) => ({ name, path: `/${name}/:no` })),
@@ -126,10 +126,10 @@ test("a presenter window doesn't republish a slide position that it received fro
 
 test('a participant can open earlier slides and the glossary, but not later slides or presenter pages', async () => {
   const { go } = await open(false, '/', { slide: 3, clicks: 1 })
-  const tried = ['/2', '/4', '/3?clicks=2', '/glossary', '/presenter/3', '/notes', '/notes-edit', '/overview', '/entry']
+  const tried = ['/2', '/4', '/3?clicks=2', '/glossary', '/presenter/3', '/notes', '/overview', '/entry']
   const reached = []
   for (const to of tried) reached.push(await go(to))
-  expect(reached).toEqual(['/2', '/2', '/2', '/glossary', '/3', ...Array(4).fill('/3?clicks=1')])
+  expect(reached).toEqual(['/2', '/2', '/2', '/glossary', '/3', ...Array(3).fill('/3?clicks=1')])
 })
 
 test.each([
