@@ -4,6 +4,7 @@ import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import type { ClassOverview } from './class-overview.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { gradeTargets } from './roster/lab-columns.ts'
+import { isBlank } from './roster/cells.ts'
 import { contentHash } from './submissions/lab-submission.ts'
 
 const anywayHint = 'To continue anyway, use --anyway.'
@@ -90,7 +91,7 @@ function checkSharedColumn({
  * submission.
  */
 function checkGroupsAreTeams({ roster, owners = [], labSubmissions, spell }: ClassOverview): CliError | undefined {
-  const groupOf = new Map((roster ?? []).map(({ id, group }) => [id, group]))
+  const groupOf = new Map((roster ?? []).map(({ id, group, soloMark }) => [id, soloMark ?? group]))
   const individual = owners.filter(([, ids]) => ids.length === 1 && groupOf.get(ids[0]!))
   const countVersions = (submissions: typeof individual): number => {
     const names = new Set(submissions.map(([name]) => name))
@@ -104,9 +105,11 @@ function checkGroupsAreTeams({ roster, owners = [], labSubmissions, spell }: Cla
     return members > 1 && countVersions(groupSubmissions) > countVersions(groupSubmissions.slice(0, 1)) ? [group] : []
   })
   const groupNames = new Set([...groupOf.values()].filter((group) => group !== ''))
-  if (divided.length <= groupNames.size / 2) return undefined
+  // A student who's marked as working alone suggests that the groups are teams, and never that they aren't.
+  const suspects = divided.filter((group) => !isBlank(group))
+  if (suspects.length <= groupNames.size - divided.length) return undefined
   return inputRequiredError(
-    `In most groups, such as "${safeLine(divided[0]!, 60)}", members submitted different work, but only the best submission would count.`,
+    `In most groups, such as "${safeLine(suspects[0]!, 60)}", members submitted different work, but only the best submission would count.`,
     `Correct the groups. If they're the roster's and aren't teams, ignore them with ${spell('columns', { group: '' })}. ${anywayHint}`,
   )
 }

@@ -250,7 +250,7 @@ function withGroups(students: readonly Student[], groups: Entries, remembered: r
       }
     }
   }
-  return students.map((student) => ({ ...student, group: assigned.get(student) ?? '' }))
+  return students.map((student) => ({ ...student, group: assigned.get(student) ?? '', soloMark: undefined }))
 }
 
 /** A student with several extensions gets the one that ends last. */

@@ -53,8 +53,8 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
       if (!rows.has(student)) return base
       const row = withAssignmentRow(student, rows.get(student))
       const { extension } = deadlineOf(base) > deadlineOf(row) ? base : row
-      const group = own.hasGroups ? row.group : base.group
-      return { ...row, group, submission: row.submission || base.submission, ...(extension && { extension }) }
+      const { group, soloMark } = own.hasGroups ? row : base
+      return { ...row, group, soloMark, submission: row.submission || base.submission, ...(extension && { extension }) }
     }),
     others: [...classRoster.others, ...own.others],
     aliases: new Map([...classRoster.aliases].map(([id, names]) => [id, [...names, ...(aliases.get(id) ?? [])]])),

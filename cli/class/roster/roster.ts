@@ -182,6 +182,7 @@ class RosterParser {
     const group = this.#cells(row, 'group').find((cell) => !isBlank(cell)) ?? ''
     const key = group.normalize('NFKC').toLowerCase().replace(/\.$/, '')
     if (!this.#groups.has(key)) this.#groups.set(key, group)
+    const soloMark = group === '' ? this.#cell(row, 'group') : ''
     const answer = this.#cell(row, 'formerly')
     const formerly = answer.replace(/\s+confirmed$/i, '')
     return {
@@ -189,6 +190,7 @@ class RosterParser {
       ...((meansNew(formerly) || !isBlank(formerly)) && { formerly }),
       ...(formerly !== answer && { isConfirmed: true }),
       group: this.#groups.get(key)!,
+      ...(soloMark !== '' && { soloMark }),
       submission: this.#cell(row, 'submission'),
       ...this.#times.read(row, id),
     }

@@ -8,6 +8,8 @@ export interface Student {
   readonly email: string
   /** The name of the student's group. Empty if the student works alone. */
   readonly group: string
+  /** What the roster has in place of a group, such as a dash. */
+  readonly soloMark?: string | undefined
   /** The directory, archive, or file that the instructor assigned to this student. If it's empty, we match by name. */
   readonly submission: string
   /** Other identifiers, such as a login or a student number. */

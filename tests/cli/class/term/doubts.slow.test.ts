@@ -29,6 +29,12 @@ describe('a group', () => {
     expect(runs.weekScores).toEqual(['25', '10', '0'])
   })
 
+  it("isn't taken for a class section if the other students have a dash", async () => {
+    const runs = new WeekRuns()
+    await runs.week(uploads, { roster: 'id,group\nann,red\nbob,red\ncem,-' })
+    expect(runs.weekScores).toEqual(['25', '25', '0'])
+  })
+
   it.each([
     ['Solo', ['"Solo" counts as a group, so ann, cem share their uploads']],
     ['--', ['"--" counts as a group, so ann, cem share their uploads']],
