@@ -44,7 +44,8 @@ export function chooseColumns<Term extends StoredTerm>(
   const { newColumns, remarks } = trackNewColumns(choices, history, term, earlier)
   const settings = { ...term.settings, ...(classSheet && { sheet: withTargets(classSheet) }), newColumns }
   const questions = choices.flatMap(({ question }) => question ?? [])
-  const compared = classExport && compareExports(choices, classExport, chooser, term)
+  const compared =
+    classExport && compareExports(choices, classExport, chooser, term, earlier === term ? undefined : earlier)
   return {
     term: { ...term, assignments, settings },
     question: askAboutColumns(questions, term) ?? compared?.question,

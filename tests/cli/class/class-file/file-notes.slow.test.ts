@@ -8,6 +8,7 @@ const week = 'week: { labs: [03-gossip], due: 2026-11-09, submissions: subs, ros
 const times = 'id,handed_in\nann,2026-11-01 10:00'
 const canvas = (columns: string, points: string, ann: string, bob: string): string =>
   `Student,ID,Section,${columns}\nPoints Possible,,,${points}\nAnn,ann,A,${ann}\nBob,bob,A,${bob}`
+const exported = (ann: string, bob: string): string => canvas('Gossip (1)', '20', ann, bob)
 
 class Runs extends ClassRuns {
   /** Returns the lines about the CSV files, without their advice. */
@@ -91,13 +92,30 @@ describe("an assignment's own roster", () => {
 
   it("asks about the instructor's entries in the class's export, but not about our own", async () => {
     const runs = new Runs()
-    const exported = (ann: string, bob: string): string => canvas('Gossip (1)', '20', ann, bob)
     await runs.notes({ 'roster.csv': exported('', ''), 'week.csv': exported('', '') }, [week])
     await expect(runs.notes({ 'roster.csv': exported('2.00', 'EX') }, [week])).rejects.toMatchObject({
       message: `The class's roster has entries in "Gossip (1)" that week.csv doesn't: Bob (bob) has "EX".`,
     })
     await runs.notes({ 'week.csv': 'Student,ID,Section\nAnn,ann,' }, [week])
     expect(runs.byId('week')).toEqual({ ann: '10', bob: '' })
+  })
+
+  it("accepts our earlier grade in the class's export for as long as the assignment's has a later one", async () => {
+    const runs = new Runs()
+    await runs.notes({ 'roster.csv': exported('', ''), 'week.csv': exported('', '') }, [week])
+    await runs.notes({ 'roster.csv': exported('2', ''), 'week.csv': exported('5', '') }, [week])
+    await runs.notes({}, [week])
+    await expect(runs.notes({ 'roster.csv': exported('7', '') }, [week])).rejects.toThrow('Ann (ann) has "7"')
+    await expect(runs.notes({}, [week])).rejects.toThrow('Ann (ann) has "7"')
+    const emptied = { 'roster.csv': exported('2', ''), 'week.csv': exported('', '') }
+    await expect(runs.notes(emptied, [week])).rejects.toThrow('Ann (ann) has "2"')
+  })
+
+  it('asks in the first run, except about an excusal that the class file has too', async () => {
+    const files = { 'roster.csv': exported('EX', 'EX'), 'week.csv': exported('5', '') }
+    await expect(new Runs().notes(files, [week.replace(' }', ', excused: [bob] }')])).rejects.toMatchObject({
+      message: `The class's roster has entries in "Gossip (1)" that week.csv doesn't: Ann (ann) has "EX".`,
+    })
   })
 })
 
