@@ -44,6 +44,8 @@ export default {
   server: {
     // Errors in lab code appear on the slide, so don't let Vite's overlay cover the deck.
     hmr: { overlay: false },
+    // By default, we'd miss a second write within 50 ms, as from a formatter, and a slow save that replaces the file.
+    watch: { atomic: 1000, awaitWriteFinish: { stabilityThreshold: 100, pollInterval: 20 } },
     // Slidev adds the deck's directories and its own.
     fs: { allow: fontDirs(join(slides, 'theme'), slidev) },
   },

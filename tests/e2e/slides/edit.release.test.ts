@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { SlideServer } from '../../../cli/present/start/slide-server.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
@@ -21,6 +22,8 @@ test.each(['presenter/1', 'overview', 'notes-edit'])('/%s follows a saved note, 
   await page.goto(server.url + path)
   await page.getByText('Old', { exact: true }).dblclick({ timeout: 120_000 })
   expect(await page.locator('textarea').count()).toBe(0)
+  save('Unformatted')
+  await setTimeout(20) // A formatter writes the file again right away.
   save('New')
   await eventually(() => page.locator('.slidev-note').allInnerTexts()).toEqual(['New'])
 })
