@@ -212,8 +212,11 @@ describe.runIf(isRelease)('during a talk', () => {
   })
 
   test('after a server restart, every window keeps its slide and the presenter stays in control', async () => {
+    // A window drops a key press until it has reconnected.
+    const reconnected = phone!.waitForEvent('websocket').then((socket) => socket.waitForEvent('framereceived'))
     await server.close()
     server = await serve()
+    await reconnected
     const late = await open()
     await eventually(() => slideNumber(late)).toBe(demoSlide + 2)
     await phone!.keyboard.press('PageUp')
@@ -264,6 +267,8 @@ describe.runIf(isRelease)('during a talk', () => {
 
   test('a keyboard shortcut shows the slide’s recorded run when the simulator fails to start', async () => {
     await projector!.reload()
+    // While it starts, a reloaded window ignores its URL and goes to the session's slide.
+    await projector!.locator('.slidev-layout').locator('visible=true').first().waitFor()
     await projector!.evaluate(`window.Worker = class { constructor() { throw new Error('no worker today') } }`)
     await projector!.evaluate(`location.hash = '#/${demoSlide}?clicks=1'`)
     const demo = await DemoPage.on(projector!)
