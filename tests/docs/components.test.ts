@@ -4,7 +4,7 @@ import { camelize } from 'vue'
 import { parse } from 'vue/compiler-sfc'
 import { projectRoot } from '../../cli/shared/project.ts'
 import { findSharedComponents } from '../../course/modules/shared-components.ts'
-import { readMembers, withoutMarker } from '../released/browser-surface.ts'
+import { readMembers, withoutMarker } from '../support/read-members.ts'
 import { blocksIn } from './support/manual.ts'
 
 type Root = NonNullable<NonNullable<ReturnType<typeof parse>['descriptor']['template']>['ast']>

@@ -11,7 +11,7 @@ import type { LabReport } from '../../cli/grading/report.ts'
 import { Output } from '../../cli/shared/output.ts'
 import { peerlab } from '../cli/support/peerlab.ts'
 import { sample } from '../support/sample.ts'
-import { copyRelease, newFiles, releases } from './releases.ts'
+import { copyRelease, releases, releasesWith } from './releases.ts'
 import { createTempDir } from '../support/temp-dir.ts'
 
 const reports = new Map<string, Promise<LabReport>>()
@@ -28,7 +28,7 @@ class CachingGrader extends SandboxedGrader {
 }
 
 /** The oldest class goes through every migration. */
-const classes = sample(releases, (release) => release === releases[0])
+const classes = sample(releasesWith('marks/class.sqlite'), (release) => release === releases[0])
 
 it.each(classes)('a class from %s resumes, and every student keeps their score', async (release) => {
   const dir = createTempDir()
@@ -52,7 +52,7 @@ it.each(classes)('a class from %s resumes, and every student keeps their score',
   expect(readGradebook()).toMatchObject(before.map(({ id, score }) => ({ id, score })))
 })
 
-const terms = releases.filter((release) => newFiles(release).has('term/class.yaml'))
+const terms = releasesWith('term/class.yaml')
 
 it.each(sample(terms, (release) => release === terms.at(-1)))(
   'a term from %s resumes, with the same grades and exam sheets',

@@ -4,7 +4,7 @@ import { transformSync } from 'esbuild'
 import { unzipSync } from 'fflate'
 import { filesUnder } from '../../shared/list-files.ts'
 
-/** Oldest first, because a release stores only the files that changed since the previous one. */
+/** The commits that wrote the stored data. Oldest first, because each has only what changed since the previous one. */
 export const releases = [
   '1ec9040',
   'ebacf80',
@@ -22,11 +22,6 @@ export const releases = [
   '455c8c8',
   'd317648',
   '910d66a',
-  'e9de7b4',
-  'cc5185a',
-  '3c39792',
-  '0597dec',
-  '5800c6a',
 ]
 
 /** The contents of a lab's files, by name. */
@@ -48,6 +43,10 @@ export function newFiles(release: string): Map<string, Buffer> {
   return files
 }
 
+export function releasesWith(path: string): string[] {
+  return releases.filter((release) => newFiles(release).has(path))
+}
+
 /** Copies a release's files over those of the earlier ones. */
 export function copyRelease(release: string, dir: string): void {
   for (const layer of layersOf(release)) {
@@ -57,13 +56,6 @@ export function copyRelease(release: string, dir: string): void {
     for (const [path, bytes] of files) {
       if (!path.startsWith('solutions/')) write(join(dir, path), bytes)
     }
-  }
-}
-
-/** Copies the contents of a release's `workspace/`. */
-export function copyWorkspace(release: string, dir: string): void {
-  for (const [path, bytes] of newFiles(release)) {
-    if (path.startsWith('workspace/')) write(join(dir, relative('workspace', path)), bytes)
   }
 }
 

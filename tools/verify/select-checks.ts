@@ -57,7 +57,7 @@ const has = (runs: readonly TestRun[], file: string): boolean => runs.some((run)
 /** These read every file, so they don't count as covering one. */
 function styleChecks(files: readonly string[]): Reader[] {
   const checks = ['repository/house-style']
-  if (files.some(isCode)) checks.push('repository/dependencies', 'repository/course-lists', 'released/entry-points')
+  if (files.some(isCode)) checks.push('repository/dependencies', 'repository/course-lists', 'ui/public/entry-points')
   if (files.some((file) => file.endsWith('.vue'))) checks.push('repository/templates')
   if (!files.some((file) => file.endsWith('.md'))) return push(...checks)
   return [

@@ -7,7 +7,6 @@ import type * as Files from '../../../../cli/class/handout/module-files.ts'
 import type * as Manifests from '../../../../cli/grading/lab/manifest.ts'
 import type * as Init from '../../../../cli/setup/init/init-module.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
-import { copyWorkspace } from '../../../released/releases.ts'
 import { writeFiles } from '../../support/class.ts'
 import { terminal } from '../../support/terminal.ts'
 import { inWorkspace, runCli, workspace } from '../../support/workspace.ts'
@@ -24,7 +23,17 @@ const read = (path: string): string => readFileSync(join(workspace, path), 'utf8
 const edit = (path: string, from: string | RegExp, to: string): void =>
   writeFileSync(join(workspace, path), read(path).replace(from, to))
 const handOut = () => prepareHandout([findManifest('relays')], selection)
-const useReleasedModule = (): void => copyWorkspace('991f7a0', workspace)
+
+/** Gives the scenario a protocol of its own, which solves the lab although its text differs from the solution's. */
+function useSeparateProtocol(): void {
+  const protocol = read('solutions/relays/relay.ts')
+    .replace(/^ *\/\/ student:.*\n/gm, '')
+    .replaceAll('latestByAuthor', 'newest')
+    .replaceAll('subscribers', 'readers')
+    .replace(/\bmessage\b/g, 'received')
+  writeFiles(workspace, { 'protocols/relays.ts': protocol })
+  edit('scenarios/relays.ts', 'solutions/relays/relay.ts', 'protocols/relays.ts')
+}
 
 beforeEach(() => {
   mkdirSync(workspace)
@@ -92,7 +101,7 @@ it('refuses checks that only pass if other nodes run the solution', () => {
 })
 
 it("writes nothing if a module's protocol solves its lab, although the text differs from the solution", async () => {
-  useReleasedModule()
+  useSeparateProtocol()
   const dir = createTempDir()
   process.chdir(dir)
   const { code, err } = await runCli('class new students --key key --labs relays')
@@ -107,7 +116,7 @@ it.each([
 ])(
   'exports an autograder in which students can read a solution only if that is allowed ("%s")',
   async (flag, result) => {
-    useReleasedModule()
+    useSeparateProtocol()
     process.chdir(workspace)
     const { code } = await runCli(`export classroom50 relays --out grader${flag}`).finally(() =>
       process.chdir(projectRoot),
@@ -117,9 +126,9 @@ it.each([
 )
 
 it('accepts a module with a separate protocol once that protocol has markers', () => {
-  useReleasedModule()
+  useSeparateProtocol()
   edit('protocols/relays.ts', /(onMessage.*\n)([^]*)(?=^ {2}\}\n\})/m, '$1// student:begin\n$2// student:end\n')
-  expect(handOut().files.get('protocols/relays.ts')).not.toContain('#subscribers')
+  expect(handOut().files.get('protocols/relays.ts')).not.toContain('#readers')
 })
 
 it("copies the images and data that a lab's README links to, but no code or solutions", () => {

@@ -8,38 +8,38 @@ import { courseFiles } from '../../../../cli/present/course-tree/course-files.ts
 import { digestOfFiles } from '../../../../cli/present/course-tree/course-tree.ts'
 import { resolvePresentation } from '../../../../cli/present/plan/presentation.ts'
 import { listSlides } from '../../../../cli/present/plan/show-plan.ts'
-import { copyWorkspace } from '../../../released/releases.ts'
+import { projectRoot } from '../../../../cli/shared/project.ts'
+import { copyDirectory } from '../../../../shared/copy-directory.ts'
 import { addModuleRoot } from '../../support/module-root.ts'
 import { terminal } from '../../support/terminal.ts'
 
 const deck = { 'slides/ring/slides.md': '# Why a ring?\n\n---\nminutes: 4\n---\n\n# It heals\n' }
 
-/** Adds a copy of the module that the previous release generated. */
-function addReleasedModule(): string {
-  const root = addModuleRoot({})
-  copyWorkspace('991f7a0', root)
+/** Adds the manual's example of an incident, whose hints are in its manifest, with a deck. */
+function addExampleModule(): string {
+  const root = addModuleRoot({ 'slides/slow-replies/slides.md': '# Slow replies\n\nWhy is the server slow?\n' })
+  copyDirectory(join(projectRoot, 'docs/examples/incident'), root)
   return root
 }
 
 describe("the course's sources", () => {
-  test('include the deck, scenario, protocol, and lab of a released module, but not its solution', () => {
-    addReleasedModule()
+  test('include the deck, scenario, protocol, and lab of a module, but not its solution', () => {
+    addExampleModule()
     const files = courseFiles()
-    expect([...files.keys()].filter((path) => /^\w+\/relays\b/.test(path)).sort()).toEqual([
-      'labs/relays/README.md',
-      'labs/relays/contract/index.ts',
-      'labs/relays/manifest-with-hints.json',
-      'labs/relays/manifest.json',
-      'labs/relays/relay.ts',
-      'protocols/relays.ts',
-      'scenarios/relays.ts',
-      'slides/relays/components/PostsSeen.vue',
-      'slides/relays/slides.md',
+    expect([...files.keys()].filter((path) => /^\w+\/slow-replies\b/.test(path)).sort()).toEqual([
+      'labs/slow-replies/README.md',
+      'labs/slow-replies/contract/index.ts',
+      'labs/slow-replies/manifest-with-hints.json',
+      'labs/slow-replies/manifest.json',
+      'labs/slow-replies/server.ts',
+      'protocols/slow-replies.ts',
+      'scenarios/slow-replies.ts',
+      'slides/slow-replies/slides.md',
     ])
-    expect(String(files.get('labs/relays/manifest.json'))).not.toContain('"hints"')
-    expect(String(files.get('slides/course.md'))).toMatch(/src: \.\/relays\/slides\.md\n---\n\n---\nid: agenda/)
-    expect(String(files.get('slides/module-list.ts'))).toMatch(/id: 'relays'.*"Relays".*"Who carries/)
-    expect(String(files.get('course/modules/scenario-list.ts'))).toContain("'../../scenarios/relays.ts'")
+    expect(String(files.get('labs/slow-replies/manifest.json'))).not.toContain('"hints"')
+    expect(String(files.get('slides/course.md'))).toMatch(/src: \.\/slow-replies\/slides\.md\n---\n\n---\nid: agenda/)
+    expect(String(files.get('slides/module-list.ts'))).toMatch(/id: 'slow-replies'.*"Slow replies"/)
+    expect(String(files.get('course/modules/scenario-list.ts'))).toContain("'../../scenarios/slow-replies.ts'")
   })
 
   test('include the files that a module imports indirectly, and no other files of its root', () => {
@@ -127,13 +127,16 @@ describe("presenting an author's module", () => {
   })
 
   test('a plan can include its slides and its lab', () => {
-    const root = addReleasedModule()
-    writeFileSync(join(root, 'plan.yaml'), 'agenda:\n  - module: relays\n  - lab: relays\n  - module: gossip\n')
+    const root = addExampleModule()
+    writeFileSync(
+      join(root, 'plan.yaml'),
+      'agenda:\n  - module: slow-replies\n  - lab: slow-replies\n  - module: gossip\n',
+    )
     const { slides, added } = resolvePresentation(undefined, join(root, 'plan.yaml'))
     expect(slides.map(({ id }) => id)).toEqual(
-      expect.arrayContaining(['relays/relays', 'lab/relays', '03-gossip/cover']),
+      expect.arrayContaining(['slow-replies/slow-replies', 'lab/slow-replies', '03-gossip/cover']),
     )
-    expect(added).toEqual(['relays'])
+    expect(added).toEqual(['slow-replies'])
   })
 
   test("a built-in deck or plan needs no build, even if an author's deck is broken", () => {

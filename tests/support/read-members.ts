@@ -3,23 +3,6 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 // Unlike vue/compiler-sfc, this doesn't load TypeScript to resolve the types of props.
 import { babelParse, compileScript, extractIdentifiers, parse } from '@vue/compiler-sfc'
-import { projectRoot } from '../../cli/shared/project.ts'
-import { movedPath } from '../../course/modules/moved-files.ts'
-
-export const snapshotFile = join(import.meta.dirname, 'browser-surface.json')
-
-/** Returns the released members of each file. */
-export function readSnapshot(): Map<string, readonly string[]> {
-  const rows = JSON.parse(readFileSync(snapshotFile, 'utf8')) as Record<string, string>
-  return new Map(Object.entries(rows).map(([path, members]) => [path, members.match(/\S+/g) ?? []]))
-}
-
-/** Follows a released path as an author's build would, and describes what no longer works. */
-export function checkReleasedFile(path: string, released: readonly string[]): readonly string[] {
-  const file = join(projectRoot, movedPath(path) ?? path)
-  const changes = existsSync(file) ? findBreakingChanges(released, readMembers(file)) : ['is gone']
-  return changes.map((change) => `${path} ${change}`)
-}
 
 /**
  * Lists a script's exports, including types, or a component's props. A required prop ends with `!`. The props of a
@@ -28,21 +11,6 @@ export function checkReleasedFile(path: string, released: readonly string[]): re
 export function readMembers(file: string): readonly string[] {
   if (file.endsWith('.vue')) return readProps(file)
   return file.endsWith('.ts') ? readExports(file) : []
-}
-
-/** Describes each difference that would break a module that was written for the released members. */
-export function findBreakingChanges(released: readonly string[], current: readonly string[]): readonly string[] {
-  const currentNames = current.map(withoutMarker)
-  const lost = released.map(withoutMarker).filter((name) => !currentNames.includes(name))
-  const required = current.filter(
-    (prop) => prop.endsWith('!') && !released.includes(prop) && !isOnNewComponent(prop, released),
-  )
-  return [...lost.map((name) => `lost ${name}`), ...required.map((prop) => `requires ${withoutMarker(prop)}`)]
-}
-
-export function isOnNewComponent(member: string, released: readonly string[]): boolean {
-  const [component, prop] = member.split('.')
-  return prop !== undefined && !released.includes(component!)
 }
 
 export const withoutMarker = (member: string): string => member.replace('!', '')
