@@ -34,7 +34,7 @@ test.each([course, ...modules])('each slide of $id follows slides/house-style.md
 })
 
 test('component names are unique across modules, because slides refer to components by name alone', () => {
-  const names = globSync(['*/{components,overlays}/**/*.vue', '../ui/!(compat)/**/*.vue'], { cwd: slidesFolder }).map(
+  const names = globSync(['*/{components,overlays}/**/*.vue', '../ui/*/**/*.vue'], { cwd: slidesFolder }).map(
     (file) => basename(file),
   )
   expect(names.length).toBeGreaterThan(0)

@@ -4,7 +4,6 @@ import { mount } from '@vue/test-utils'
 import { describe, expect, test } from 'vitest'
 import { ref } from 'vue'
 import NodeRow from '../../slides/02-discovery/components/NodeRow.vue'
-import { useStates as useReleasedStates } from '../../ui/compat/player/use-overview.ts'
 import { renderCaption } from '../../ui/demo/beats/beat-text.ts'
 import FigureNode from '../../ui/figures/FigureNode.vue'
 import { useStates } from '../../ui/player/use-overview.ts'
@@ -43,10 +42,9 @@ describe.each([
     expect(readStyles('formula')).toContain(`.term-${name},\n.term-${letter},`)
   })
 
-  test('in states, where a view gets the spelling that it was written for', () => {
+  test('in the states that a view gets', () => {
     const scenario = ref({ states: [{ tone: letter }, { tone: name }] })
     const player = { scenario, readout: ref(0), recording: ref({ statesAt: () => [0, 1] }) }
     expect(useStates(player).value).toEqual([{ tone: name }, { tone: name }])
-    expect(useReleasedStates(player).value).toEqual([{ tone: letter }, { tone: letter }])
   })
 })

@@ -109,7 +109,7 @@ const cliLayers = [
 
 /** The directories of ui/, from lowest to highest. */
 const uiLayers =
-  'build styles page sandbox room arena figures charts votes player labs views demo drawing pictures debugger dashboard public compat'.split(
+  'build styles page sandbox room arena figures charts votes player labs views demo drawing pictures debugger dashboard public'.split(
     ' ',
   )
 
@@ -169,11 +169,6 @@ const denylists: readonly { layer: string; except?: RegExp; deny: RegExp; advice
       advice: publicOnly,
     },
   ]),
-  ...['apps/', 'slides/'].map((layer) => ({
-    layer,
-    deny: /^(?:ui|slides\/theme)\/compat\//,
-    advice: "It exists only for authors' older modules.",
-  })),
   { layer: 'slides/', deny: /^apps\//, advice: browserDirection },
   {
     layer: 'slides/',

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { replacedTags } from '../../../course/modules/moved-files.ts'
 import { courseModules } from '../../../slides/modules.ts'
 import { findSharedComponents } from '../../../course/modules/shared-components.ts'
 
@@ -14,11 +13,9 @@ const sharedComponents = findSharedComponents(root)
 export function findComponent(chapterDir: string, name: string): string | undefined {
   const findIn = (dirs: readonly string[]): string | undefined =>
     dirs.map((dir) => join(root, dir, `${name}.vue`)).find((file) => existsSync(file))
-  const successor = replacedTags.get(name)
   return (
     findIn([`${chapterDir}/figures`, 'apps/book/chapter/parts', `${chapterDir}/components`]) ??
     sharedComponents.get(name) ??
-    findIn(courseModules.map(({ id }) => `slides/${id}/components`)) ??
-    (successor && join(root, successor))
+    findIn(courseModules.map(({ id }) => `slides/${id}/components`))
   )
 }

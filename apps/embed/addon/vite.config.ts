@@ -2,7 +2,6 @@ import { createRequire } from 'node:module'
 import { dirname, join, relative } from 'node:path'
 import type { Plugin } from 'vite'
 import { guardLoops } from '../../../compiler/scenarios/guard-loops.ts'
-import { movedPath } from '../../../course/modules/moved-files.ts'
 import { entryPointsPlugin } from '../../../ui/build/entry-points-plugin.ts'
 
 /**
@@ -32,17 +31,6 @@ const guardLoopsPlugin = {
   },
 }
 
-/** A deck with its own design imports Peerlab's files straight from the package, possibly by an old path. */
-const movedFilesPlugin: Plugin = {
-  name: 'peerlab-moved-files',
-  enforce: 'pre',
-  resolveId(id, importer) {
-    const [, path = '', query = ''] = /^peerlab\/([^?]*)(.*)/.exec(id) ?? []
-    const moved = movedPath(path)
-    return moved === undefined ? undefined : this.resolve(`peerlab/${moved}${query}`, importer)
-  },
-}
-
 /** Provides `@peerlab/ui` if the deck has Peerlab installed, which the addon doesn't require. */
 function installedUiPlugin(): Plugin | undefined {
   try {
@@ -54,6 +42,6 @@ function installedUiPlugin(): Plugin | undefined {
 }
 
 export default {
-  plugins: [guardLoopsPlugin, movedFilesPlugin, installedUiPlugin()],
+  plugins: [guardLoopsPlugin, installedUiPlugin()],
   optimizeDeps: { include: installedEngineEntries() },
 }

@@ -16,7 +16,6 @@ import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { adaptDeck } from './adapt-deck.ts'
 import { guardModuleCode } from './guard-module-code.ts'
-import { redirectImports } from './redirect-imports.ts'
 import { messageBoard } from '../../../course/labs/message-board.ts'
 import { manifestWithHints } from '../../../course/labs/text/legacy-format.ts'
 import { decodeText } from '../../../shared/decode-text.ts'
@@ -45,7 +44,6 @@ export function courseFiles(): CourseFiles {
     [...peerlabFiles].filter(([path]) => !inClone.some(({ id }) => path.startsWith(`slides/${id}/`))),
   )
   const added = addModuleFiles(files, contents)
-  const layouts: string[] = []
   for (const { id, deck } of contents.modules.filter(isAdded)) {
     if (['course', 'theme'].includes(id))
       throw new UsageError(`A module can't be named "${id}", because Peerlab uses that name.`, `Rename slides/${id}.`)
@@ -53,13 +51,10 @@ export function courseFiles(): CourseFiles {
     // Slidev looks for these two directories only next to its entry file.
     for (const [path, bytes] of [...files].filter(([each]) => each.startsWith(`slides/${id}/`))) {
       const inner = path.slice(`slides/${id}/`.length)
-      if (/^(?:public|layouts)\//.test(inner) && !files.has(`slides/theme/${inner}`)) {
+      if (/^(?:public|layouts)\//.test(inner) && !files.has(`slides/theme/${inner}`))
         files.set(`slides/${inner}`, bytes)
-        if (inner.startsWith('layouts/')) layouts.push(`slides/${inner}`)
-      }
     }
   }
-  redirectImports(files, [...added, ...layouts])
   guardModuleCode(files, added)
   restoreStarters(files)
   separateHints(files)

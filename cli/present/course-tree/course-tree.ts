@@ -44,9 +44,6 @@ export function assembleCourse(files: CourseFiles = courseFiles()): string {
   for (const name of new Set([...declared, ...slidevPackages]))
     link(name, name === '@peerlab/engine' ? join(courseTreeDir, 'engine') : findPackage(name))
   link('@peerlab/ui', join(courseTreeDir, 'ui'))
-  // Older modules import our files by these paths, and must get the same copy as the rest of the build.
-  for (const dir of ['apps', 'compiler', 'course', 'network', 'slides', 'ui'])
-    link(`peerlab/${dir}`, join(courseTreeDir, dir))
   return courseTreeDir
 }
 

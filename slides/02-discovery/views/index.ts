@@ -17,7 +17,6 @@ export const views: Views = {
   bootstrap: [
     network,
     parts,
-    // Authors' slides select this view by its released ID.
     { id: 'tree', label: 'mesh', component: MeshView },
     beliefs,
     list,

@@ -1,6 +1,5 @@
 import { globSync } from 'node:fs'
-import { basename, join, relative, resolve } from 'node:path'
-import { replacedTags } from '../../../course/modules/moved-files.ts'
+import { basename, join, relative } from 'node:path'
 import { findSharedComponents } from '../../../course/modules/shared-components.ts'
 
 /**
@@ -15,11 +14,7 @@ export function moduleComponentsPlugin(slides: string) {
   const dirOf = (path: string): string => path.split(/[\\/]/)[0]!
   const isComponent = (path: string): boolean => path.split(/[\\/]/)[1] === 'components'
   const listFiles = (): readonly string[] => globSync('!(theme)/{components,figures}/**/*.vue', { cwd: slides }).sort()
-  const root = join(slides, '..')
-  const byKey = (paths: ReadonlyMap<string, string>): ReadonlyMap<string, string> =>
-    new Map(Array.from(paths, ([tag, path]) => [keyOf(tag), relative(slides, resolve(root, path))]))
-  const shared = byKey(findSharedComponents(root))
-  const replaced = byKey(replacedTags)
+  const shared = new Set(Array.from(findSharedComponents(join(slides, '..')).keys(), keyOf))
   let files: readonly string[] | undefined
   return {
     name: 'peerlab:module-components',
@@ -33,11 +28,9 @@ export function moduleComponentsPlugin(slides: string) {
       const resolved = code.replace(/\b_resolveComponent\("([\w-]+)"\)/g, (call, name: string) => {
         const named = (files ??= listFiles()).filter((file) => keyOf(basename(file)) === keyOf(name))
         const own = named.filter((file) => dirOf(file) === module)
-        const sharedFile = shared.get(keyOf(name))
-        const file =
-          own.find(isComponent) ?? sharedFile ?? own[0] ?? named.find(isComponent) ?? replaced.get(keyOf(name))
-        // Slidev imports the shared components, but it doesn't know their stand-ins.
-        if (file === undefined || (file === sharedFile && !file.split(/[\\/]/).includes('compat'))) return call
+        const fallback = shared.has(keyOf(name)) ? undefined : (own[0] ?? named.find(isComponent))
+        const file = own.find(isComponent) ?? fallback
+        if (file === undefined) return call // Slidev imports the shared components.
         const path = JSON.stringify(join(slides, file).replaceAll('\\', '/'))
         imports.push(`import __moduleComponent${imports.length} from ${path};`)
         return `__moduleComponent${imports.length - 1}`

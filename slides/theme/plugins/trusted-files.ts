@@ -8,7 +8,6 @@ import { fileURLToPath } from 'node:url'
 const trustedDirs = {
   ui: [
     'charts',
-    'compat',
     'dashboard',
     'debugger',
     'demo',
@@ -20,7 +19,7 @@ const trustedDirs = {
     'views',
     'votes',
   ],
-  'slides/theme': ['compat', 'components', 'deck', 'layouts', 'overlays', 'pages', 'presenter'],
+  'slides/theme': ['components', 'deck', 'layouts', 'overlays', 'pages', 'presenter'],
   slides: [
     '01-centralized-vs-decentralized',
     '02-discovery',

@@ -18,7 +18,6 @@ test.each([
   ['ui/votes/A.vue', "import { useNav } from '@slidev/client'", 'ui/page/host.ts'],
   ['ui/styles/a.css', "@import '../../slides/theme/a.css';", 'ui ← slides ← apps'],
   ['slides/01-a/A.vue', "import Demo from '../../ui/demo/Demo.vue'", '@peerlab/ui/components'],
-  ['apps/book/A.vue', "import { xOf } from '../../ui/compat/dashboard/plot.ts'", 'older modules'],
   ['ui/new/A.vue', "import { ref } from 'vue'", 'add its layer'],
 ])('in %s, rejects %s', (file, text, message) => {
   expect(checkTemplateImports(addModuleRoot({ ...components, [file]: text }))).toEqual([

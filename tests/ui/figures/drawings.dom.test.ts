@@ -5,7 +5,6 @@ import BeliefPanel from '../../../ui/figures/BeliefPanel.vue'
 import FigureSlider from '../../../ui/figures/FigureSlider.vue'
 import SliderHandle from '../../../ui/figures/live/SliderHandle.vue'
 import MessageSequence from '../../../ui/figures/MessageSequence.vue'
-import NodeButton from '../../../ui/compat/figures/NodeButton.vue'
 import { attributesOf, stylesOf } from '../support/page.ts'
 
 test('a belief panel draws each unit, and scales its bars to the longest', () => {
@@ -58,10 +57,4 @@ test('a handle snaps to the nearest step within its range, and follows the point
     await handle.trigger(`pointer${type}`, { clientX, clientY: 0, pointerId: 1 })
   for (const key of ['ArrowUp', 'ArrowDown', 'ArrowDown']) await handle.trigger('keydown', { key })
   expect(handle.emitted('update:modelValue').flat()).toEqual([15, 0, 20, 15, 20])
-})
-
-test.each([false, true])('a node responds to Enter and Space, unless it is disabled (%s)', async (isDisabled) => {
-  const node = mount(NodeButton, { props: { x: 0, y: 0, tone: 'good', label: '', isDisabled } })
-  for (const key of ['Enter', ' ', 'Tab']) await node.trigger('keydown', { key })
-  expect(node.emitted('press') ?? []).toHaveLength(isDisabled ? 0 : 2)
 })

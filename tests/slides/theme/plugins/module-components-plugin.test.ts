@@ -11,13 +11,10 @@ test.each([
   ["the library's component instead of another module's", 'c', 'Demo', '_resolveComponent("Demo")'],
   ["its chapter's figure instead of another module's component", 'd', 'Chart', 'd/figures/Chart.vue'],
   ['its component, if its chapter has a figure of the same name', 'a', 'Chart', 'a/components/Chart.vue'],
-  ['the successor of a replaced component', 'c', 'RarestFirst', 'slides/10-swarms/figures/PickPiece.vue'],
-  ['the stand-in for a changed component', 'c', 'LogPanel', 'ui/compat/dashboard/LogPanel.vue'],
 ])('a slide gets %s', (_name, module, component, expected) => {
   const files = ['a/components/Chart', 'b/components/Chart', 'b/components/BigQuiz', 'theme/components/BigQuiz']
   files.push('a/figures/Chart', 'd/figures/Chart')
   const paths = [...files.map((file) => `slides/${file}.vue`), 'slides/a/components/Demo.vue', 'ui/demo/Demo.vue']
-  paths.push('ui/dashboard/LogPanel.vue', 'ui/compat/dashboard/LogPanel.vue')
   const slides = join(addModuleRoot(Object.fromEntries(paths.map((path) => [path, '']))), 'slides')
   const code = `_resolveComponent("${component}")`
   const id = join(slides, module, 'slides.md__slidev_1.md')

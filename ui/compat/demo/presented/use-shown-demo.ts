@@ -1,3 +1,0 @@
-export * from '../../../demo/presented/use-shown-demo.ts'
-
-export { shownDemo, type DemoResult } from '../../../demo/presented/shown-demo.ts'

@@ -1,3 +1,0 @@
-export * from '../../../labs/code/compile.ts'
-
-export type { CompileError } from '../../../labs/code/compile-error.ts'
