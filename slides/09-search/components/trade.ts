@@ -1,6 +1,4 @@
-/** The seed for the runs behind the cost and load chart, each of which has 60 nodes and six searches. */
-export const tradeSeed = 5
-
+/** Each row comes from a run with 60 nodes, six searches, and seed 5. */
 export const tradeoffs: readonly {
   readonly way: string
   readonly name: string

@@ -1,39 +1,11 @@
+/** Computes a request's position in its circuit. */
 import type { OnionHistory } from '@peerlab/engine/scenarios'
 
-/** Computes a request's position in its circuit, and which parts of the request each node has seen. */
-
 type Journey = OnionHistory['journeys'][number]
-
-export interface CircuitNode {
-  readonly node: number
-  /** Null if the request hasn't reached this node yet or there's no such hop. */
-  readonly from: number | null
-  readonly to: number | null
-  /** The request text, or null if this node only sees ciphertext. */
-  readonly reads: string | null
-  readonly hasCome: boolean
-}
 
 /** Returns a client's most recent request. */
 export function journeyAt({ journeys }: OnionHistory, client: number, now: number): Journey | undefined {
   return journeys.findLast((journey) => journey.client === client && journey.asked <= now)
-}
-
-/** Returns the client, the relays, and the site, along with what each has seen by the given time. */
-export function circuitNodesAt({ client, site, relays, legs, text }: Journey, now: number): CircuitNode[] {
-  return [client, ...relays, site].map((node, i) => {
-    const incoming = i === 0 ? undefined : legs[i - 1]
-    const outgoing = i > relays.length ? undefined : legs[i]
-    const hasCome = i === 0 || (incoming !== undefined && !incoming.isLost && incoming.arrives <= now)
-    const hasForwarded = outgoing !== undefined && outgoing.sent <= now
-    return {
-      node,
-      from: hasCome && incoming !== undefined ? incoming.from : null,
-      to: hasCome && hasForwarded ? outgoing.to : null,
-      reads: i === 0 ? text : hasCome ? (outgoing?.reads ?? incoming?.reads ?? null) : null,
-      hasCome,
-    }
-  })
 }
 
 /**

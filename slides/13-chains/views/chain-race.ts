@@ -57,30 +57,6 @@ function chainOf(end: number, blocks: readonly MinedBlock[]): ReadonlySet<number
   return chain
 }
 
-/** Returns the status of the latest purchase and the number of blocks that the merchant has seen since the order. */
-export function purchaseAt(
-  history: RaceHistory,
-  time: number,
-):
-  | { readonly number: number; readonly step: 'ordered' | 'delivered' | 'stolen' | 'paid'; readonly blocks: number }
-  | undefined {
-  const purchases = history.purchases ?? []
-  const number = purchases.findLastIndex(({ ordered }) => ordered <= time)
-  const purchase = purchases[number]
-  if (purchase === undefined) return undefined
-  const { ordered, delivered, ended, isStolen } = purchase
-  const isOver = ended !== null && ended <= time
-  const step = isOver
-    ? isStolen
-      ? 'stolen'
-      : 'paid'
-    : delivered !== null && delivered <= time
-      ? 'delivered'
-      : 'ordered'
-  const blocks = raceAt(history, isOver ? ended - 0.001 : time).height - raceAt(history, ordered).height
-  return { number: number + 1, step, blocks }
-}
-
 /** Finds the block that includes the latest payment, and the one that made the merchant deliver, by their `place`. */
 export function paymentAt(
   history: RaceHistory,

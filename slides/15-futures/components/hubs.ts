@@ -1,6 +1,6 @@
 /** A hand-placed network with a few hubs in the center and the other nodes around them. */
 
-export interface HubNode {
+interface HubNode {
   readonly x: number
   readonly y: number
   readonly isHub: boolean

@@ -4,7 +4,7 @@ import { expectedProbes, allocateReplicas, Zipf, type ReplicationStrategy } from
 import { describe, expect, test } from 'vitest'
 import { walkerCosts } from '../../../slides/09-search/components/scale.ts'
 import { ringSteps } from '../../../slides/09-search/components/search-steps.ts'
-import { tradeoffs, tradeSeed } from '../../../slides/09-search/components/trade.ts'
+import { tradeoffs } from '../../../slides/09-search/components/trade.ts'
 import { copyRule, floodCost, oneWord } from '../../../slides/09-search/predictions.ts'
 import { describeNumbers, measureOf, percent, seconds, thousands, type Sentence } from '../../support/deck-numbers.ts'
 import '../../book/09-search.ts'
@@ -14,7 +14,7 @@ type Parameters = NonNullable<RunSpec['parameters']>
 /** The network used by the main demo and the slides that follow it. */
 const searchSpec = (way: string, set: Parameters = {}): RunSpec => ({
   scenario: 'search',
-  seed: tradeSeed,
+  seed: 5,
   parameters: { way, ...set },
 })
 const among200 = (way: string, set: Parameters = {}): RunSpec => ({

@@ -2,24 +2,13 @@
 import type { HandshakeHistory, OnionHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
 import { record } from '../../../recording/record.ts'
-import { journeyAt, packetAt, circuitNodesAt } from '../../../slides/12-privacy/views/onion-path.ts'
+import { journeyAt, packetAt } from '../../../slides/12-privacy/views/onion-path.ts'
 import { flightsOf } from '../../../slides/15-futures/views/flights.ts'
 
-test('each relay sees only its adjacent hops, and only the exit relay sees the request', () => {
+test('a packet loses one layer of encryption at each relay, and its response gains one', () => {
   const history = record({ scenario: 'onion', seed: 3, parameters: { clients: 1 } }).history as unknown as OnionHistory
   const journey = journeyAt(history, 0, 5000)!
-  const { client, relays, site, text, asked, answered, legs } = journey
-  const path = [client, ...relays, site]
-  const last = circuitNodesAt(journey, answered!)
-  expect(last.map(({ node }) => node)).toEqual(path)
-  expect(last.map(({ from }) => from)).toEqual([null, ...path.slice(0, -1)])
-  expect(last.map(({ to }) => to)).toEqual([...path.slice(1), null])
-  expect(last.map(({ reads }) => reads)).toEqual([text, null, null, text, text])
-  const reached = circuitNodesAt(journey, asked).filter(({ hasCome }) => hasCome)
-  expect(
-    reached.map(({ node }) => node),
-    'nodes that the request has reached',
-  ).toEqual([client])
+  const { answered, legs } = journey
   // The cell starts with three encryption layers, has none at the destination site, and has three again on the last hop
   // of the response.
   const layers = legs.map(({ sent }) => packetAt(journey, sent)!)

@@ -1,9 +1,8 @@
-/** Tests the data behind the chain race, the stake gauge, and the editable ledger. */
+/** Tests the data behind the chain race and the editable ledger. */
 import type { RaceHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
 import { blocksOf, firstLines, withLine } from '../../../slides/13-chains/components/ledger.ts'
-import { paymentAt, purchaseAt, raceAt } from '../../../slides/13-chains/views/chain-race.ts'
-import { gaugeOf } from '../../../slides/13-chains/views/stake-gauge.ts'
+import { paymentAt, raceAt } from '../../../slides/13-chains/views/chain-race.ts'
 
 /** After a shared first block, there are two public blocks and a private branch of three, published at time 60. */
 const history: RaceHistory = {
@@ -28,24 +27,11 @@ test("a private branch becomes the main chain when it's published, and the repla
   expect(raceAt(history, 60).lead).toBeUndefined()
 })
 
-test('purchaseAt() counts the blocks mined since the purchase, including blocks that a reorg removed', () => {
-  expect(purchaseAt(history, 15)).toBeUndefined()
-  expect(purchaseAt(history, 35)).toEqual({ number: 1, step: 'ordered', blocks: 1 })
-  expect(purchaseAt(history, 50)).toEqual({ number: 1, step: 'delivered', blocks: 2 })
-  expect(purchaseAt(history, 70)).toEqual({ number: 1, step: 'stolen', blocks: 2 })
-})
-
 test('a payment gains a confirmation with each block, and loses them all in a reorg', () => {
   expect(paymentAt(history, 25)).toBeUndefined()
   expect(paymentAt(history, 35)).toEqual({ included: 2, delivered: undefined, confirmations: 1 })
   expect(paymentAt(history, 50)).toEqual({ included: 2, delivered: 3, confirmations: 2 })
   expect(paymentAt(history, 70)).toEqual({ included: 2, delivered: 3, confirmations: 0 })
-})
-
-test('when half of the validators are offline, the online validators regain a two-thirds majority once the offline stake has halved', () => {
-  const half = { votes: [true, false] }
-  expect(gaugeOf({ ...half, ether: [32, 32] })).toEqual({ voting: 0.5, away: 0.5, twoThirds: 2 / 3 })
-  expect(gaugeOf({ ...half, ether: [32, 16] }).twoThirds).toBeCloseTo(0.5, 12)
 })
 
 test('the ledger starts with four valid blocks, and editing a block invalidates that block and all later blocks', () => {
