@@ -158,7 +158,6 @@ export default defineConfig({
     ...setLevel(recommended, 'error'),
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'peerlab/import-direction': 'error',
-    'peerlab/main-entry': 'error',
     'peerlab/no-restricted-syntax': ['error', ...globalBans],
     'max-lines': ['error', 400],
     eqeqeq: 'error',
@@ -225,7 +224,6 @@ export default defineConfig({
     {
       files: ['engine/**/*.ts'],
       excludeFiles: [
-        'engine/compat/judging.ts',
         'engine/judging/*.ts',
         'engine/judging/history/*.ts',
         'engine/judging/search/*.ts',
@@ -251,7 +249,6 @@ export default defineConfig({
       files: [
         'tests/{engine,published}/**/*.ts',
         'tests/labs/*/**/*.ts',
-        'engine/compat/judging.ts',
         'engine/judging/*.ts',
         'engine/judging/history/*.ts',
         'engine/judging/search/*.ts',

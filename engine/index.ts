@@ -243,6 +243,3 @@ export { CounterHash, threefryBlock } from './core/counter-hash.ts'
 export { checkInteger, checkNumber, describe } from './core/validation.ts'
 export { groupBy } from './core/group-by.ts'
 export { engineVersion } from './core/version.ts'
-
-// Deprecated names from earlier releases.
-export * from './compat/main.ts'

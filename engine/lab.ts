@@ -18,12 +18,11 @@ export {
 export { instrument, type InstrumentedHost } from './layers/instrument.ts'
 export * from './layers/message-schema.ts'
 export { Multiplexer, type MountOptions, type MultiplexerOptions } from './layers/multiplexer.ts'
+export { RepeatingTimer, type RepeatingTimerOptions, type Timing } from './layers/repeating-timer.ts'
+// Students' stored files for 04-partitions import these names, because its first starter did. A class regrades them.
 export {
-  RepeatingTimer,
-  type RepeatingTimerOptions,
-  type Timing,
-  /** @deprecated Use `RepeatingTimer`. */ RepeatingTimer as Pacemaker,
-  /** @deprecated Use `RepeatingTimerOptions`. */ type RepeatingTimerOptions as PacemakerOptions,
+  RepeatingTimer as Pacemaker,
+  type RepeatingTimerOptions as PacemakerOptions,
 } from './layers/repeating-timer.ts'
 export { isRequest, Requests, type ReplyMessage, type RequestMessage, type RequestsOptions } from './layers/requests.ts'
 export { RelayClient, type Circuit, type RelayClientOptions } from './layers/relay/relay-client.ts'

@@ -9,7 +9,6 @@ import { parentPort, workerData } from 'node:worker_threads'
 import {
   formatExplanation,
   toExplanation,
-  fuzzerOf,
   hiddenDraw,
   judgeTask,
   LocalSubject,
@@ -230,7 +229,7 @@ async function measure(request: Extract<GraderRequest, { readonly kind: 'measure
     if (verdict.status === 'passed') measured.push(...verdict.measured)
   }
   const postmortem = contract.postmortem?.()
-  return { measured, hasFuzzer: fuzzerOf(contract) !== undefined, ...(postmortem && { postmortem }) }
+  return { measured, hasFuzzer: contract.fuzzer !== undefined, ...(postmortem && { postmortem }) }
 }
 
 /** Returns the reference solution's exports, or undefined if it isn't installed. */
@@ -303,13 +302,13 @@ function findTask(contract: Contract, draw: Draw, id: string, replay: SearchRun 
   const seed = fuzzerSeed(id)
   if (seed === undefined) return contract.tasks(draw).find((candidate) => candidate.id === id)
   const check: ContractTask['check'] = async (subject) => {
-    if (replay !== undefined && fuzzerOf(contract) === undefined) throw new RangeError('this lab has no search')
+    if (replay !== undefined && contract.fuzzer === undefined) throw new RangeError('this lab has no search')
     const withFreshLimits: SubjectFactory = (options) => {
       resetUsage()
       return subject(options)
     }
     return (
-      (await fuzzerOf(contract)?.(withFreshLimits, seed, {
+      (await contract.fuzzer?.(withFreshLimits, seed, {
         replay,
         onProgress: (progress) => postToParent({ kind: 'progress', progress }),
       })) ?? {}

@@ -1,5 +1,5 @@
 import { fromLink } from '@peerlab/engine'
-import { formatExplanation, fuzzerOf, plural } from '@peerlab/engine/judging'
+import { formatExplanation, plural } from '@peerlab/engine/judging'
 import { testFileOf } from '../../course/labs/manifest.ts'
 import { describeSearch, describeSearchLimits, listTriedFaults } from '../../course/labs/search-status.ts'
 import { writeSearchTest } from '../../course/labs/search-test.ts'
@@ -30,7 +30,7 @@ export async function breakLab({ out }: Context, lab: string | undefined, seedTe
   const progress = new ProgressFile()
   const manifest = resolveLab(lab, progress)
   const { id } = manifest
-  if (fuzzerOf(await contractOf(id)) === undefined) {
+  if ((await contractOf(id)).fuzzer === undefined) {
     out.line(`The search doesn't cover ${id}, so there is nothing to fuzz.`)
     return
   }

@@ -57,16 +57,6 @@ export class Nodes {
     return this.#instancesAndHosts[2 * node + 1] as SimulatedHost | undefined
   }
 
-  /** @deprecated Use {@link hostOf} instead. This getter builds a new array on every access. */
-  get hosts(): readonly (SimulatedHost | undefined)[] {
-    return Array.from(this.#incarnations, (_, node) => this.hostOf(node))
-  }
-
-  /** @deprecated Use {@link protocolOf} instead. This getter builds a new array on every access. */
-  get protocols(): readonly (Protocol | undefined)[] {
-    return Array.from(this.#incarnations, (_, node) => this.protocolOf(node))
-  }
-
   joinsAt(node: number): Millis {
     return this.#options.joinsAt?.(node) ?? 0
   }

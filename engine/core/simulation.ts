@@ -1,9 +1,8 @@
 import type { ByteCounts } from './access-links.ts'
-import type { Address, AddressBook } from './address.ts'
-import { copyTyped, type Command, type Data, type Message } from './data.ts'
+import type { AddressBook } from './address.ts'
+import { copyTyped, type Command, type Message } from './data.ts'
 import { EventLoop, type InterceptedPacket, type PacketInFlight } from './event-loop.ts'
 import { kindCode } from './event-queue.ts'
-import type { SendOptions } from './host.ts'
 import type { Nodes } from './nodes.ts'
 import type { Observer } from './observer.ts'
 import { checkSeed } from './random.ts'
@@ -212,32 +211,5 @@ export class Simulation {
 
   #checkNode(node: number): number {
     return checkInteger('node', node, { min: 0, max: this.size - 1 })
-  }
-
-  // Earlier releases exposed these parts of the event loop. Nothing in Peerlab calls them.
-
-  /** @deprecated Use {@link observe}, which reports each event's node. */
-  get running(): number {
-    return this.#loop.running
-  }
-
-  /** @deprecated Use `Host.send` or {@link inject}. */
-  send(from: number, number: number, to: Address, message: Message, spoofed?: Address, options?: SendOptions): void {
-    this.#loop.send(from, number, to, message, spoofed, options)
-  }
-
-  /** @deprecated Use `ConnectionHost.cancelSends`. */
-  cancelSends(from: number, to: Address, matches: (message: Message) => boolean): number {
-    return this.#loop.cancelSends(from, to, matches)
-  }
-
-  /** @deprecated Use `Host.setTimer` or {@link schedule}. */
-  startTimer(node: number, name: string, delay: Millis): number {
-    return this.#loop.startTimer(node, name, delay)
-  }
-
-  /** @deprecated Use `Host.report`. */
-  report(node: number, event: string, detail: Data | undefined): void {
-    this.#loop.report(node, event, detail)
   }
 }

@@ -52,8 +52,6 @@ export interface Contract {
   postmortem?(): Postmortem
   /** For `peerlab module check`. Describes what's wrong with the lab's starter, or returns undefined if nothing is. */
   readonly findStarterProblem?: (starter: SubjectFactory) => Promise<string | undefined>
-  /** @deprecated The former name of `fuzzer`. */
-  readonly stranger?: Contract['fuzzer']
 }
 
 export interface ContractTask {

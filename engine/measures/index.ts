@@ -53,4 +53,3 @@ export {
 } from './why.ts'
 export * from './coded-storage.ts'
 export type * from './telemetry.ts'
-export * from '../compat/measures.ts'

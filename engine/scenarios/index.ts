@@ -18,7 +18,6 @@ export {
 export { opNodeSetup, setupOf as resolveScoreSetup, type ScoreSetup } from './08-dos/gossipsub-score/setup.ts'
 export { parameters as scoreParameters } from './08-dos/gossipsub-score/parameters.ts'
 export { scoreWorld } from './08-dos/gossipsub-score/world.ts'
-export * from '../compat/scenarios.ts'
 export { castOf as chainSyncCast } from './17-full-node/chain-sync/peers.ts'
 export type { Forgery as FullNodeForgery } from './17-full-node/full-node/audits/forgery.ts'
 export type { Fork as FullNodeFork } from './17-full-node/full-node/audits/fork.ts'

@@ -3,16 +3,10 @@
  * 0, "The gossip domain").
  */
 import { Simulation, star, uniformLatency, type Address } from '@peerlab/engine'
-import {
-  ethereumBlockScoring,
-  ethereumGossipSub,
-  ethereumScoring,
-  GossipSub,
-  gossipSubDefaults,
-  type GossipSubMessage,
-} from '@peerlab/engine/protocols'
+import { ethereumGossipSub, GossipSub, gossipSubDefaults, type GossipSubMessage } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
 import { expectExact, expectPublished, seeds } from './results.ts'
+import { proposedBlockScoring, proposedScoring } from '../support/proposed-scoring.ts'
 
 test('the defaults match GossipSub v1.1 and go-libp2p-pubsub', () => {
   expectExact({ quantity: 'GossipSub v1.1: parameters', source: 'libp2p/specs, go-libp2p-pubsub' }, gossipSubDefaults, {
@@ -92,14 +86,14 @@ test('with a gossip factor of 1/4, a peer gets no IHAVE in three rounds with pro
 test('a first-delivery counter of 120 becomes 116.4 with a decay factor of 0.97 (the 110.4 in the v1.1 spec is a typo)', () => {
   // Score only P2 (first message deliveries), with a weight of 1.
   const topic = {
-    ...ethereumBlockScoring,
+    ...proposedBlockScoring,
     topicWeight: 1,
     timeInMeshWeight: 0,
     meshMessageDeliveriesWeight: 0,
     firstMessageDeliveriesDecay: 0.97,
     firstMessageDeliveriesCap: 1000,
   }
-  const scoring = { ...ethereumScoring({ news: topic }), topicScoreCap: 0, decayInterval: 1000 }
+  const scoring = { ...proposedScoring({ news: topic }), topicScoreCap: 0, decayInterval: 1000 }
   let node: GossipSub | undefined
   const simulation = new Simulation({
     seed: 1,

@@ -1,7 +1,6 @@
 /** The oxlint plugin that provides Peerlab's custom rules. */
 import { browserSupport } from './browser-support.ts'
 import { importDirection } from './import-direction.ts'
-import { mainEntry } from './main-entry.ts'
 import { noSymlinksOnWindows } from './no-symlinks-on-windows.ts'
 import { plainStatements } from './plain-statements.ts'
 import type { Node, Rule, Syntax } from './rule.ts'
@@ -27,7 +26,6 @@ export default {
   rules: {
     'browser-support': browserSupport,
     'import-direction': importDirection,
-    'main-entry': mainEntry,
     'no-restricted-syntax': noRestrictedSyntax,
     'no-symlinks-on-windows': noSymlinksOnWindows,
     'plain-statements': plainStatements,

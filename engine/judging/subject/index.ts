@@ -1,5 +1,4 @@
 export { LocalSubject, type SubjectProbe } from './local-subject.ts'
-export { nativeSha256 } from './native-sha256.ts'
 export {
   stateLimits,
   type NodeState,

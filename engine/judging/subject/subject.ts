@@ -17,8 +17,6 @@ export interface Subject {
   create(setup: NodeSetup): Reply
   /** Runs a node's handler for one event to completion. */
   deliver(node: number, event: NodeEvent): Reply
-  /** @deprecated Peerlab neither implements nor calls this. Call `deliver` for each event. */
-  deliverQuietly?(node: number, events: readonly NodeEvent[]): boolean
   /** Discards a node and its in-memory state, as a crash would. */
   remove(node: number): void
   /** Calls an exported function. */

@@ -152,16 +152,6 @@ export class AddressTable {
     this.#collisions.resolve(this.#now())
   }
 
-  /** @deprecated Use {@link selectTriedCollision}. */
-  drawTest(): Ipv4Endpoint | undefined {
-    return this.selectTriedCollision()
-  }
-
-  /** @deprecated Use {@link resolveCollisions}. */
-  settleTests(): void {
-    this.resolveCollisions()
-  }
-
   /** Uses rejection sampling. As in the paper, each rejection multiplies the acceptance probability by 1.2. */
   #draw(grid: BucketGrid): Ipv4Endpoint {
     for (let factor = 1; ; factor *= 1.2) {

@@ -117,8 +117,6 @@ export const addressAges = {
   minFailing: 7 * day,
   /** The amount by which we backdate a timestamp that a third party reported. */
   timePenalty: 2 * hour,
-  /** @deprecated Use `timePenalty`. */
-  hearsayPenalty: 2 * hour,
   /** The minimum interval between timestamp updates for a connected peer. */
   refresh: 20 * minute,
   /** The minimum timestamp increase that an addr message can cause, for an address seen within `online`. */

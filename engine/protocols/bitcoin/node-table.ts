@@ -20,8 +20,6 @@ export interface NodeTable {
   sample(): readonly { readonly endpoint: Ipv4Endpoint; readonly time: Millis }[]
   /** Tables without test-before-evict can omit this. */
   selectTriedCollision?(): Ipv4Endpoint | undefined
-  /** @deprecated Implement `selectTriedCollision` instead. */
-  drawTest?(): Ipv4Endpoint | undefined
   closest(endpoint: Ipv4Endpoint, peers: readonly Ipv4Endpoint[], count: number): Ipv4Endpoint[]
 }
 

@@ -138,7 +138,7 @@ export class OutboundSlots {
   /** Tests a tried address that's a candidate for eviction or, if there's none, an address in the new table. */
   #runFeeler(): void {
     if (this.#nextOpenSlot() !== undefined) return
-    const test = this.#table.drawTest ? this.#table.drawTest() : this.#table.selectTriedCollision?.()
+    const test = this.#table.selectTriedCollision?.()
     if (test !== undefined && this.#links.to(test) !== undefined) this.#table.good(test) // already connected
     else if (test !== undefined && this.#canDial(test)) return this.#dialFeeler(test)
     if (this.#parameters.feelerInterval === 0) return

@@ -89,57 +89,6 @@ export interface Scoring {
   readonly keepsDeficitAfterPrune?: boolean
 }
 
-const slot: Millis = 12_000
-const epoch: Millis = 32 * slot
-
-/**
- * Scoring for Ethereum's beacon block topic, which expects one block every 12 seconds. With less traffic than that, P3
- * evicts honest peers. Based on the parameters proposed in https://github.com/ethereum/consensus-specs/pull/2665.
- *
- * @deprecated That proposal was closed, and Lighthouse, Prysm, and Lodestar use other values. Use `prysmV5BlockScoring`.
- */
-export const ethereumBlockScoring: TopicScoring = {
-  topicWeight: 0.5,
-  timeInMeshWeight: 0.0324,
-  timeInMeshQuantum: slot,
-  timeInMeshCap: 300,
-  firstMessageDeliveriesWeight: 1,
-  firstMessageDeliveriesDecay: 0.9928,
-  firstMessageDeliveriesCap: 23,
-  meshMessageDeliveriesWeight: -0.020408,
-  meshMessageDeliveriesDecay: 0.9928,
-  meshMessageDeliveriesCap: 139,
-  meshMessageDeliveriesThreshold: 35,
-  meshMessageDeliveriesWindow: 400,
-  meshMessageDeliveriesActivation: 8 * epoch,
-  meshFailurePenaltyWeight: -0.02048,
-  meshFailurePenaltyDecay: 0.9928,
-  invalidMessageDeliveriesWeight: -99,
-  invalidMessageDeliveriesDecay: 0.9994,
-}
-
-/**
- * Returns the proposed scoring parameters for the given topics. See {@link ethereumBlockScoring} for the source.
- *
- * @deprecated One broken promise costs 99 points here, but real clients forgive the first six. Use `prysmV5Scoring`.
- */
-export function ethereumScoring(topics: Scoring['topics']): Scoring {
-  return {
-    thresholds: { gossip: -4000, publish: -8000, graylist: -16_000, acceptPx: 100, opportunisticGraft: 5 },
-    topics,
-    topicScoreCap: 32.72,
-    applicationWeight: 1,
-    ipColocationWeight: -1,
-    ipColocationThreshold: 10,
-    behaviourPenaltyWeight: -99,
-    behaviourPenaltyThreshold: 0,
-    behaviourPenaltyDecay: 0.928,
-    decayInterval: slot,
-    decayToZero: 0.1,
-    retainScore: 100 * epoch,
-  }
-}
-
 /** Throws a RangeError if a value violates the specification, or if a decay factor would make a counter grow. */
 export function checkScoring(scoring: Scoring): Scoring {
   const { gossip, publish, graylist, acceptPx, opportunisticGraft } = scoring.thresholds

@@ -10,23 +10,6 @@ import { expect, test } from 'vitest'
 import { nodeWords } from '../../../engine/core/nodes.ts'
 import { Stream } from '../../../engine/core/random.ts'
 
-test('the deprecated "hosts" and "protocols" getters still return one entry per node, because released lab checks use them', () => {
-  const created: unknown[][] = []
-  const simulation = new Simulation({
-    seed: 1,
-    topology: randomOut(3, 1, deriveStream(1, 'topology')),
-    protocol: (host, node) => {
-      const instance = { onMessage() {} }
-      created[node] = [host, instance]
-      return instance
-    },
-  })
-  simulation.crash(1)
-  const { hosts, protocols } = simulation.nodes
-  expect(hosts.map((host, node) => host === created[node]![0])).toEqual([true, true, true])
-  expect(protocols.map((each, node) => each && each === created[node]![1])).toEqual([true, undefined, true])
-})
-
 test.each([
   [50, 3],
   [6000, 3],

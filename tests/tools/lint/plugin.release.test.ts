@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { globSync, readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { startLinter } from '../../support/linter.ts'
@@ -207,27 +207,6 @@ describe('import rules', () => {
   ])('enforces the import direction for the syntax %s', async (form) => {
     const messages = await lint('cli/x.ts', form.replace('FROM', '../engine/core/x.ts'))
     expect(messages).toEqual([expect.stringContaining("from '@peerlab/engine'")])
-  })
-
-  it.each([
-    [
-      "import { Push, Run } from '@peerlab/engine'\nexport const x = [Push, Run]",
-      "Import Push from '@peerlab/engine/protocols'.",
-    ],
-    ["import type { GossipValues } from '@peerlab/engine'\nexport type X = GossipValues", 'Import GossipValues from'],
-    ["export { Spread as Seen } from '@peerlab/engine'", "Import Spread from '@peerlab/engine/measures'."],
-  ])('requires a moved name to be imported from its new entry point: %s', async (code, expected) => {
-    expect(await lint('cli/x.ts', code)).toEqual([expect.stringContaining(expected)])
-  })
-
-  it("Vue components import relocated exports from their new entry points, even though oxlint doesn't check Vue files", async () => {
-    const imports = /^import ((?:type )?\{[^}]*\} from '@peerlab\/engine')$/gm
-    const files = globSync('{apps,slides,ui,cli/setup/init}/**/*.vue', { cwd, exclude: ['**/node_modules/**'] })
-    const code = files.flatMap((file) =>
-      Array.from(readFileSync(path.join(cwd, file), 'utf8').matchAll(imports), ([, what]) => `export ${what}`),
-    )
-    expect(code.length).toBeGreaterThan(10)
-    expect(await lint('slides/x.ts', code.join('\n'))).toEqual([])
   })
 })
 

@@ -1,7 +1,6 @@
 import { sha256 } from '@peerlab/engine'
 import {
   explainMissingGlobal,
-  fuzzerOf,
   judgeTask,
   LocalSubject,
   mapEffectStacks,
@@ -74,7 +73,7 @@ export async function gradeCode(
     })
   }
   const contract = contractOf(code.lab)
-  const fuzzer = fuzzerOf(contract)
+  const { fuzzer } = contract
   if (order.kind === 'has-search') return send({ kind: 'has-search', hasSearch: fuzzer !== undefined })
   if (order.kind === 'questions') {
     return send({ kind: 'questions', questions: await writeQuiz(contract, subject, seedOf(code)) })
@@ -117,7 +116,7 @@ export async function gradeCode(
 }
 
 /** Sends a heartbeat whenever the student's code returns, and trims stack traces to the student's own frames. */
-class MonitoredSubject implements Required<Omit<Subject, 'onNodeStart' | 'deliverQuietly'>> {
+class MonitoredSubject implements Required<Omit<Subject, 'onNodeStart'>> {
   readonly #code: LabCode
   readonly #inner: LocalSubject
   readonly #heartbeat: () => void

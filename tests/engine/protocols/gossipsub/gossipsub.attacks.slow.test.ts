@@ -1,10 +1,11 @@
 import { partition, star, topologyFromEdges } from '@peerlab/engine'
-import { ethereumBlockScoring, ethereumScoring, type GossipSubOptions, type Scoring } from '@peerlab/engine/protocols'
+import { type GossipSubOptions, type Scoring } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { expectBetween } from '../../../support/expect-between.ts'
 import { addressOf, GossipSubNetwork } from '../../../support/gossipsub.ts'
+import { proposedBlockScoring, proposedScoring } from '../../../support/proposed-scoring.ts'
 
-const scoring: Scoring = ethereumScoring({ news: ethereumBlockScoring })
+const scoring: Scoring = proposedScoring({ news: proposedBlockScoring })
 
 describe('a spammer', () => {
   const validate: GossipSubOptions['validate'] = (_topic, payload) => (payload === 'spam' ? 'reject' : 'accept')
@@ -88,7 +89,7 @@ describe("a peer's score in a running network", () => {
     ...scoring,
     topics: {
       news: {
-        ...ethereumBlockScoring,
+        ...proposedBlockScoring,
         topicWeight: 1,
         timeInMeshWeight: 1,
         timeInMeshQuantum: 1000,

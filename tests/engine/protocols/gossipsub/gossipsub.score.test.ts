@@ -1,9 +1,10 @@
 import type { Host } from '@peerlab/engine'
-import { ethereumBlockScoring, ethereumScoring, type Scoring, type TopicScoring } from '@peerlab/engine/protocols'
+import { type Scoring, type TopicScoring } from '@peerlab/engine/protocols'
 import { describe, expect, test } from 'vitest'
 import { PeerScore } from '../../../../engine/protocols/gossipsub/peer-score.ts'
 import { decayed } from '../../../../engine/protocols/gossipsub/topic-counters.ts'
 import { addressOf } from '../../../support/gossipsub.ts'
+import { proposedBlockScoring, proposedScoring } from '../../../support/proposed-scoring.ts'
 
 const peer = addressOf(7)
 
@@ -229,7 +230,7 @@ describe('the score', () => {
   })
 
   test("matches Ethereum's weights for time in mesh, first deliveries, and an invalid message", () => {
-    const ethereum = ethereumScoring({ news: ethereumBlockScoring })
+    const ethereum = proposedScoring({ news: proposedBlockScoring })
     const { clock, score, counters, value } = scored({ ...ethereum })
     counters.graft(0)
     clock.now = 1_800_000
