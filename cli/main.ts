@@ -22,11 +22,10 @@ import { scenariosCommand } from './commands/scenarios.ts'
 import { scoreCommand } from './commands/score.ts'
 import { startCommand } from './commands/start.ts'
 import { sweepCommand } from './commands/sweep.ts'
-import { systemsCommand } from './commands/systems.ts'
 import { traceCommand } from './commands/trace.ts'
 import { createContext, type Context } from './shared/context.ts'
 import { exitCodes } from './shared/failure.ts'
-import { deprecatedGroup, Command } from './shared/help/command.ts'
+import { Command } from './shared/help/command.ts'
 import { terminalHelp } from './shared/help/terminal-help.ts'
 import { linkEngine } from './setup/link-engine.ts'
 import { linkUiTypes } from './setup/link-ui.ts'
@@ -42,7 +41,6 @@ const commandsByRole = {
   Teach: [classCommand, gradeCommand],
   Experiment: [scenariosCommand, runCommand, openCommand, sweepCommand, liveCommand, traceCommand, scoreCommand],
   Author: [moduleCommand],
-  [deprecatedGroup]: [systemsCommand],
 }
 
 /** These commands notify a student when the installed package has newer lab files than the workspace. */

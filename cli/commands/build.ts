@@ -9,7 +9,6 @@ export function buildCommand(context: Context): Command {
     .description('Build the course and your own decks as a static website that any web server can host.')
     .option('--out <dir>', 'The output directory. A rebuild keeps the files that you add to it', 'dist')
     .option('--site-url <url>', "The site's public URL, for link previews and the sitemap")
-    .formerly('--address')
     .option('--repository <url>', 'The URL of your repository, which the footer links to')
     .option('--plan <workshop>', planHelp)
     .option('--with-notes', 'Include the speaker notes, which every visitor will be able to read')

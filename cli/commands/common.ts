@@ -1,7 +1,7 @@
 /** Help text and option parsing that several commands share. */
 import type { Command } from 'commander'
 import { gradeOptions } from '../class/grade-options.ts'
-import type { Context } from '../shared/context.ts'
+import { UsageError } from '../shared/failure.ts'
 
 export const moduleHelp = "A module's name or number, or part of its name, such as gossip"
 export const planHelp = 'Use a workshop plan: your own YAML file, or a built-in plan such as lecture'
@@ -23,14 +23,11 @@ export function collect(value: string, previous: readonly string[] = []): readon
   return [...previous, value]
 }
 
-/**
- * Use this for input that earlier releases accepted and ignored, because rejecting that input now would break existing
- * scripts.
- */
-export function warnIgnored({ err }: Context, ignored: readonly string[], command: string, advice: string): void {
-  if (ignored.length === 0) return
-  err.line(`Warning: "${command}" ignores ${new Intl.ListFormat('en-US').format(ignored)}.`)
-  err.line(advice)
+/** Throws a UsageError if there's any input that the command would ignore. */
+export function rejectUnused(unused: readonly string[], command: string, fix: string): void {
+  if (unused.length === 0) return
+  const list = new Intl.ListFormat('en-US', { type: 'disjunction' }).format(unused)
+  throw new UsageError(`"${command}" doesn't accept ${list}.`, fix)
 }
 
 /** Returns the flags that the user passed, out of the named options. For example, `withNotes` gives `--with-notes`. */

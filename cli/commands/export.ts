@@ -1,12 +1,12 @@
 import { Option } from 'commander'
 import type { Context } from '../shared/context.ts'
-import { deprecatedGroup, Command } from '../shared/help/command.ts'
+import { Command } from '../shared/help/command.ts'
 import {
   allowSolutionsOption,
   hiddenTestsHelp,
   moduleHelp,
   passedFlags,
-  warnIgnored,
+  rejectUnused,
   revisionOption,
 } from './common.ts'
 
@@ -38,7 +38,6 @@ export function exportCommand(context: Context): Command {
       `The PDF file to write, or the output directory if you export every deck (default: peerlab-<deck>.pdf in the
       current directory)`,
     )
-    .formerly('--output')
     .option(
       '--plan <workshop>',
       "Export a workshop plan's slides as one PDF: your own YAML file, or a built-in plan such as half-day",
@@ -67,8 +66,8 @@ export function exportCommand(context: Context): Command {
   command.hook('preSubcommand', (_, child) => {
     // Commander gives --out to this command even if it comes after the subcommand.
     child.setOptionValue('out', command.getOptionValue('out'))
-    const ignored = passedFlags(command, ['plan', 'withClicks', 'withNotes', 'siteUrl'])
-    warnIgnored(context, ignored, `export ${child.name()}`, 'Remove the PDF options.')
+    const unused = passedFlags(command, ['plan', 'withClicks', 'withNotes', 'siteUrl'])
+    rejectUnused(unused, `export ${child.name()}`, 'Remove the PDF options.')
   })
   for (const child of [elementCommand(context), ...graderCommands(context)]) command.addCommand(child)
   return command
@@ -111,7 +110,7 @@ function graderCommands(context: Context): Command[] {
         (await load()).exportGradescope(context, { lab, out, key, lang, revision }),
       ),
     grader('classroom50', 'a Classroom 50 autograder', 'The directory to create (default: classroom50-<lab>)')
-      .addOption(new Option('--key <file>', 'Rejected, because students could read the key').helpGroup(deprecatedGroup))
+      .addOption(new Option('--key <file>', 'Rejected, because students could read the key').hideHelp())
       .option(...allowSolutionsOption)
       .action(async (lab: string, { out, key, allowSolutions, lang, revision }: GraderOptions) =>
         (await load()).exportClassroom50(context, { lab, out, key, allowSolutions, lang, revision }),

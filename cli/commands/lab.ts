@@ -58,7 +58,6 @@ export function labCommand(context: Context): Command {
     .argument('[lab]', `The lab to watch, such as 03-gossip. ${defaultLabHelp}`)
     .option(...languageOption)
     .option(...shareProgressOption)
-    .formerly('--room')
     .option(...nameOption)
     .details({
       examples: {
@@ -85,7 +84,6 @@ export function labCommand(context: Context): Command {
     .argument('[lab]', `The lab to check, such as 03-gossip. ${defaultLabHelp}`)
     .option(...languageOption)
     .option(...shareProgressOption)
-    .formerly('--room')
     .option(...nameOption)
     .details({
       lists: { 'Exit codes': { 0: 'All tasks passed', 1: "At least one task didn't pass" } },
@@ -189,7 +187,6 @@ export function labCommand(context: Context): Command {
     })
   lab
     .command('fuzz')
-    .alias('break')
     .summary('Search for a run that breaks your code')
     .description(
       "Search for late, lost, duplicated, or forged messages and for crashes that break your code. The result doesn't affect your grade.",
@@ -217,7 +214,6 @@ export function labCommand(context: Context): Command {
       '--save-seed <seed>',
       'Switch this lab to your assigned seed and remember it. Use "new" for a new practice seed.',
     )
-    .formerly('--page')
     .option(
       '--do <commands>',
       'Mitigate the outage in 16g-on-call, as in --do "restart edge-a at 60" (in seconds)',
@@ -260,13 +256,11 @@ export function labCommand(context: Context): Command {
   lab.commandsGroup('Workshop')
   lab
     .command('send')
-    .alias('show')
     .summary('Send your code to the presenter')
     .description('Send your code for a lab to the presenter of a workshop, who can run it on the projector.')
     .usage('[lab] [options]')
     .argument('[lab]', 'The lab to send, such as 03-gossip (default: the lab you last checked)')
     .option('--session <address>', `${presenterAddressHelp} Use "--session none" to stop sharing.`)
-    .formerly('--room')
     .option(...nameOption)
     .details({
       examples: { 'Send your gossip lab': 'npx peerlab lab send 03-gossip --session 192.168.1.5:3030 --name Ada' },
@@ -283,7 +277,6 @@ export function labCommand(context: Context): Command {
     .usage('[lab] [options]')
     .argument('[lab]', 'A lab that has an arena game, such as 10-swarm (default: the lab you last checked)')
     .option('--session <address>', presenterAddressHelp)
-    .formerly('--room')
     .option(...nameOption)
     .option('--once', 'Send your code once and exit')
     .details({

@@ -1,7 +1,15 @@
 import type { Context } from '../shared/context.ts'
 import { Command } from '../shared/help/command.ts'
 import type { LiveRequest } from '../simulate/live/read-live.ts'
-import { collect, interruptedHelp, ownLabHelp, passedFlags, scenarioArguments, setHelp, warnIgnored } from './common.ts'
+import {
+  collect,
+  interruptedHelp,
+  ownLabHelp,
+  passedFlags,
+  rejectUnused,
+  scenarioArguments,
+  setHelp,
+} from './common.ts'
 
 type LiveOptions = Omit<LiveRequest, 'what' | 'excess'> & { readonly with?: string }
 
@@ -71,13 +79,8 @@ export function liveCommand(context: Context): Command {
       requirePackages('"peerlab live"', optionalPackages.live)
       if (options.with !== undefined) {
         const excess = command.args.slice(1).map((argument) => `"${argument}"`)
-        const ignored = [...passedFlags(command, ['nodes', 'seed', 'set', 'lab']), ...excess]
-        warnIgnored(
-          context,
-          ignored,
-          'live --with',
-          'It runs a fixed test, so it only needs the lab and, optionally, --json.',
-        )
+        const unused = [...passedFlags(command, ['nodes', 'seed', 'set', 'lab']), ...excess]
+        rejectUnused(unused, 'live --with', 'It runs a fixed test, so pass only the lab and, optionally, --json.')
         const { runInterop } = await import('../simulate/live/interop/run-interop.ts')
         return await runInterop(context, { what, who: options.with, json: options.json ?? false })
       }

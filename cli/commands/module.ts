@@ -3,7 +3,6 @@ import { Command } from '../shared/help/command.ts'
 
 export function moduleCommand(context: Context): Command {
   const group = new Command('module')
-    .alias('course')
     .summary('Create your own module, and validate its lab')
     .description('Create and maintain the modules that you write. See docs/module-tutorial.md to get started.')
     .usage('<command> [options]')

@@ -8,7 +8,6 @@ export function nodeCommand(context: Context): Command {
     .description(`Run your code from lab 17-full-node as a real process. It shows its peers, its chain head, and the
       confirmed posts, and it posts each line that you type. By default, it starts a small local network to talk to.`)
     .option('--session <address>', "Join a workshop's network, using the address on the presenter's screen")
-    .formerly('--room')
     .option(
       '--listen [address]',
       `Let other nodes join your local network over libp2p. A port (default: 4001) accepts only this computer, and a

@@ -15,7 +15,6 @@ export function rehearseCommand(context: Context): Command {
       `Instead of testing the slides, practice presenting to this many simulated participants, who vote, ask questions,
       and act as nodes. In the capstone's finale, up to 60 of them run a full node.`,
     )
-    .formerly('--room')
     .option('--port <number>', 'Port of the slide server to use with --audience (default: 3030)')
     .details({
       notes: [

@@ -3,7 +3,6 @@ import { Command } from '../shared/help/command.ts'
 
 export function sessionCommand(context: Context): Command {
   const session = new Command('session')
-    .alias('room')
     .summary("Report on a workshop's votes, questions, and lab progress")
     .description('Review a workshop session that you presented with "npx peerlab start --share".')
     .usage('<command> [options]')

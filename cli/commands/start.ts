@@ -25,7 +25,6 @@ export function startCommand(context: Context): Command {
     )
     .option('--site-url <url>', "Link the audience's take-home summaries to your published copy of the course")
     .option('--new-session', "Start a new session, without the previous audience's votes, questions, and names")
-    .formerly('--new-room')
     .option(
       '--edit',
       "Reload a deck as soon as you save it, on this machine only (for authors; can't be used with --share or --plan)",

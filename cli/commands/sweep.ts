@@ -100,9 +100,7 @@ function mergeCommand(context: Context): Command {
       collect,
     )
     .option('--metric <name>', 'Show this metric (repeatable; default: as many as fit)', collect)
-    .formerly('--measure')
     .option('--out <file>', 'Write every metric to a CSV file')
-    .formerly('--out-csv')
     .option('--plot <file.svg>', 'Plot the means and confidence intervals as an SVG image')
     .option(
       '--reference <x=y,...>',

@@ -41,7 +41,7 @@ export function explainUnknownCommand(error: UnknownCommandError, program: Comma
 }
 
 function asCommandName(guess: Guess): Advice | undefined {
-  return suggestNearest(guess, (each) => [each.name(), ...each.aliases(), ...each.suggestedFor].includes(guess.name))
+  return suggestNearest(guess, (each) => [each.name(), ...each.suggestedFor].includes(guess.name))
 }
 
 function asLink({ word }: Guess): Advice | undefined {

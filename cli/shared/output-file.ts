@@ -12,11 +12,6 @@ export interface OutputOption {
   readonly option: string
   /** An example file name. */
   readonly example: string
-  /**
-   * Whether the command reads the file if it exists. Earlier releases created `name` for `name/`, so that spelling still
-   * has to open it. Defaults to false.
-   */
-  readonly reopens?: boolean
 }
 
 /** Whether the path ends in a separator, `.`, or `..`. `resolve()` drops all three, so pass the path as it was typed. */
@@ -25,7 +20,7 @@ export function hasDirectorySuffix(path: string, platform = process.platform): b
 }
 
 /** Throws a UsageError if the path of a file to create is a directory, or is spelled like one. It writes nothing. */
-export function checkFileName(typedPath: string, { option, example, reopens = false }: OutputOption): void {
+export function checkFileName(typedPath: string, { option, example }: OutputOption): void {
   const flag = option.startsWith('--') ? `${option} ` : ''
   const path = resolve(typedPath)
   if (isDirectory(path)) {
@@ -34,7 +29,7 @@ export function checkFileName(typedPath: string, { option, example, reopens = fa
       `Add a file name, such as ${flag}${suggestFile(join(path, example), extname(example))}`,
     )
   }
-  if (!hasDirectorySuffix(typedPath) || (reopens && existsSync(path))) return
+  if (!hasDirectorySuffix(typedPath)) return
   throw new UsageError(
     `${option} must be a file, but "${typedPath}" is a directory path.`,
     `Use a file name, such as ${flag}${suggestFile(path, extname(example))}`,

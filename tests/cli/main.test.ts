@@ -40,15 +40,15 @@ test.each([
 })
 
 test.each([
-  ['export --plan half-day gradescope nope', '"export gradescope" ignores --plan.'],
-  ['export classroom50 nope --with-clicks --with-notes', 'ignores --with-clicks and --with-notes.'],
-])('%s warns about the input that it ignores', async (line, warning) => {
-  expect((await runCli(line)).err).toContain(warning)
+  ['export --plan half-day gradescope nope', '"export gradescope" doesn\'t accept --plan.'],
+  ['export classroom50 nope --with-clicks --with-notes', "doesn't accept --with-clicks or --with-notes."],
+])('%s rejects the options that it would ignore', async (line, error) => {
+  expect(await runCli(line)).toEqual({ code: 2, out: '', err: expect.stringContaining(error) })
 })
 
 test.each(['export element nope --out a.js', 'export nope --with-notes', 'live hello --with nobody --json'])(
-  'the command "%s" prints no warning',
-  async (line) => expect((await runCli(line)).err).not.toContain('Warning'),
+  '%s accepts its options',
+  async (line) => expect((await runCli(line)).err).not.toContain("doesn't accept"),
 )
 
 describe('an error message', () => {

@@ -43,7 +43,7 @@ test.concurrent('a new module’s protocol, deck, and lists pass the course-wide
 })
 
 test.concurrent('a new module’s lab passes peerlab module check', async () => {
-  const output = await run('cli/bin/peerlab.js', 'course', 'check', '18-election', '--plain')
+  const output = await run('cli/bin/peerlab.js', 'module', 'check', '18-election', '--plain')
   expect(output).not.toContain('FAILED')
   expect(output).toContain('18-election')
 })

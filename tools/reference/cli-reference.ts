@@ -1,11 +1,10 @@
 import type { Command } from 'commander'
-import { deprecatedGroup } from '../../cli/shared/help/command.ts'
 import { helpPage, subcommandsOf, type Entry, type Group, type HelpPage } from '../../cli/shared/help/help-page.ts'
 import { code, codeBlock, document, headingLink, table, text } from './markdown.ts'
 
 /** Renders the help of every visible command as one Markdown page. */
 export function cliReference(program: Command): string {
-  const root = currentPage(program)
+  const root = helpPage(program)
   return document([
     '# CLI reference',
     'This page lists every `peerlab` command with its arguments, options, and examples.',
@@ -22,20 +21,12 @@ export function cliReference(program: Command): string {
     'Every command accepts these options.',
     ...root.options.map(({ entries }) => definitions('Option', entries)),
     ...root.lists.flatMap(({ title, entries }) => [`## ${title}`, definitions('Value', entries)]),
-    ...subcommandsOf(program)
-      .filter((command) => command.helpGroup() !== deprecatedGroup)
-      .flatMap((command) => commandSections(command, '##')),
+    ...subcommandsOf(program).flatMap((command) => commandSections(command, '##')),
   ])
 }
 
-function currentPage(command: Command): HelpPage {
-  const page = helpPage(command)
-  const isCurrent = ({ title }: Group): boolean => title !== deprecatedGroup
-  return { ...page, commands: page.commands.filter(isCurrent), options: page.options.filter(isCurrent) }
-}
-
 function commandSections(command: Command, level: string): string[] {
-  const page = currentPage(command)
+  const page = helpPage(command)
   const subcommands = page.commands.flatMap(({ entries }) => entries.map((entry) => commandRow(page, entry)))
   return [
     `${level} ${page.name}`,

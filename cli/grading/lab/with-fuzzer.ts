@@ -5,8 +5,8 @@ export function withFuzzer(manifest: Manifest, id: string): Manifest {
   return { ...manifest, tasks: [{ id, title: 'Fuzz your code', points: 0, tier: 'stretch' }] }
 }
 
-/** Parses the seed from `fuzzer-7` or its legacy form `stranger-7`. Returns undefined for a regular task. */
+/** Parses the seed from `fuzzer-7`. Returns undefined for a regular task. */
 export function fuzzerSeed(id: string): number | undefined {
-  const [, seed] = /^(?:fuzzer|stranger)-(\d+)$/.exec(id) ?? []
+  const [, seed] = /^fuzzer-(\d+)$/.exec(id) ?? []
   return seed === undefined ? undefined : Number(seed)
 }

@@ -24,7 +24,6 @@ const siteDir = join(projectRoot, 'slides', 'dist')
 const options = {
   answers: { type: 'boolean' },
   'site-url': { type: 'string' },
-  address: { type: 'string' }, // The earlier spelling of --site-url.
   repository: { type: 'string' },
   'with-notes': { type: 'boolean', default: false },
 } as const
@@ -37,7 +36,7 @@ async function buildSite(): Promise<void> {
     [...flags, '--no-answers'],
   )
   const { values } = parseArgs({ allowNegative: true, options })
-  const { 'with-notes': withNotes, 'site-url': address = values.address, repository } = values
+  const { 'with-notes': withNotes, 'site-url': address, repository } = values
   await publishSite(context, {
     address,
     repository,

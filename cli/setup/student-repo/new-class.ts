@@ -81,7 +81,7 @@ export function createOrUpdateClass(
     )
   }
   // An update only reads the key, and mustn't suggest a new one.
-  if (repository === undefined) checkFileName(key, { option: '--key', example: 'peerlab.key', reopens: true })
+  if (repository === undefined) checkFileName(key, { option: '--key', example: 'peerlab.key' })
   const requestedLabs = labs === undefined ? undefined : parseLabList(labs)
   if (repository !== undefined && !existsSync(keyFile)) {
     throw new UsageError(

@@ -1,4 +1,4 @@
-import { Command as BaseCommand, Option } from 'commander'
+import { Command as BaseCommand } from 'commander'
 
 /** Terms, such as JSON fields or exit codes, with their descriptions. */
 export type Definitions = { readonly [term: string]: string }
@@ -22,12 +22,6 @@ export interface HelpDetails {
   readonly footer?: string
 }
 
-/**
- * The help group for spellings that only keep existing scripts working. The manual leaves it out, and `--help` lists it
- * last, so that a user can look up an old flag.
- */
-export const deprecatedGroup = 'Deprecated'
-
 export class Command extends BaseCommand {
   helpDetails: HelpDetails = {}
   suggestedFor: readonly string[] = []
@@ -41,15 +35,6 @@ export class Command extends BaseCommand {
   suggestFor(...words: string[]): this {
     this.suggestedFor = words
     return this
-  }
-
-  /** Accepts `flag` as an earlier spelling of the option that was declared last. */
-  formerly(flag: string): this {
-    const current = this.options.at(-1)!
-    const former = new Option(current.flags.replace(current.long!, flag), `Same as ${current.long}`)
-    former.attributeName = (): string => current.attributeName()
-    if (current.parseArg !== undefined) former.argParser(current.parseArg)
-    return this.addOption(former.helpGroup(deprecatedGroup))
   }
 
   override createCommand(name?: string): Command {

@@ -1,5 +1,5 @@
 import type { Command as BaseCommand, Option } from 'commander'
-import { Command, deprecatedGroup, type Definitions } from './command.ts'
+import { Command, type Definitions } from './command.ts'
 
 export type Entry = readonly [term: string, description: string]
 
@@ -55,16 +55,10 @@ export function helpPage(command: BaseCommand): HelpPage {
 
 function commandGroups(command: BaseCommand): Group[] {
   const help = command.createHelp()
-  const rows = subcommandsOf(command).flatMap((child): { title: string; entry: Entry }[] => [
-    { title: child.helpGroup(), entry: [child.name(), oneLine(help.subcommandDescription(child))] },
-    ...child
-      .aliases()
-      .map((alias) => ({ title: deprecatedGroup, entry: [alias, `Same as "${child.name()}"`] as const })),
-  ])
   return groupsOf(
-    rows,
-    ({ title }) => title,
-    ({ entry }) => entry,
+    subcommandsOf(command),
+    (child) => child.helpGroup(),
+    (child) => [child.name(), oneLine(help.subcommandDescription(child))],
   )
 }
 
@@ -83,7 +77,6 @@ export function fullName(command: BaseCommand): string {
  * subcommands.
  */
 function inheritedTitle(option: Option, { parent }: BaseCommand): string {
-  if (option.helpGroupHeading === deprecatedGroup) return deprecatedGroup
   const isParentOnly = parent !== null && parent.parent !== null && parent.options.includes(option)
   return isParentOnly ? `Inherited from "${fullName(parent)}" (no effect here)` : ''
 }
@@ -93,9 +86,7 @@ function optionEntry({ flags, description, defaultValue }: Option): Entry {
 }
 
 function groupsOf<T>(items: readonly T[], titleOf: (item: T) => string, entryOf: (item: T) => Entry): Group[] {
-  return [...Map.groupBy(items, titleOf)]
-    .map(([title, members]) => ({ title, entries: members.map(entryOf) }))
-    .toSorted((a, b) => Number(a.title === deprecatedGroup) - Number(b.title === deprecatedGroup))
+  return [...Map.groupBy(items, titleOf)].map(([title, members]) => ({ title, entries: members.map(entryOf) }))
 }
 
 function entriesOf(definitions: Definitions): Entry[] {

@@ -5,7 +5,7 @@ import { requireScenario } from './find-scenario.ts'
 import { moduleScenarios } from '../../grading/lab/module-scenario.ts'
 import { loadScenarioIfNeeded, customScenario } from './custom-scenario.ts'
 
-export interface ListRequest {
+interface ListRequest {
   readonly id: string | undefined
   readonly json: boolean
 }

@@ -69,7 +69,7 @@ export function readSweep(request: SweepRequest): Sweep {
       'Name a file for the results, such as --out sweep.jsonl.',
     )
   }
-  checkFileName(out, { option: '--out', example: 'sweep.jsonl', reopens: true })
+  checkFileName(out, { option: '--out', example: 'sweep.jsonl' })
   validatePoints(plan)
   return { plan, shard, runs: sizeOfShard(shard, plan.runs), out, jobs }
 }

@@ -118,10 +118,9 @@ describe('run <lab>/<task>', () => {
 
   test('resolves a task or fuzzer ID to the link of the failing run', async () => {
     const grader = fakeGrader(({ tasks }) => failing(tasks![0]!, { replay: `link of ${tasks![0]}` }))
-    for (const task of ['ttl', 'fuzzer-17', 'stranger-1'])
-      expect(await resolveTaskLink(`gossip/${task}`)).toBe(`link of ${task}`)
+    for (const task of ['ttl', 'fuzzer-17']) expect(await resolveTaskLink(`gossip/${task}`)).toBe(`link of ${task}`)
     for (const what of [undefined, 'gossip', './a/b', 'a/b.ts']) expect(await resolveTaskLink(what)).toBe(what)
-    expect(grader.close).toHaveBeenCalledTimes(3)
+    expect(grader.close).toHaveBeenCalledTimes(2)
     expect(['fuzzer-17', 'my-fuzzer-1', 'fuzzer-1a'].map(fuzzerSeed)).toEqual([17, undefined, undefined])
   })
 

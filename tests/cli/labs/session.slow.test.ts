@@ -22,7 +22,7 @@ test('a student solves the first lab with the real grader, and fixes what the fu
   session.edit('A typo.', file, solution.replace("'welcome' })", "'welcome' )"))
   await session.run('lab check')
   session.edit('This throws on any other message.', file, solution.replace('return', "throw Error('what?')"))
-  for (const line of ['lab fuzz', 'run 00-hello/stranger-1']) await session.run(line)
+  for (const line of ['lab fuzz', 'run 00-hello/fuzzer-1']) await session.run(line)
   session.edit('The fix.', file, solution)
   for (const line of ['lab check', 'lab fuzz --seed 12', 'lab reset hello', 'lab list']) await session.run(line)
   await expect(maskTitles(session.text, '00-hello')).toMatchFileSnapshot('snapshots/first-lab.txt')

@@ -83,7 +83,7 @@ describe('Peerlab installed from the prebuilt Git branch', () => {
   })
 
   it('module new creates a package that another workspace can install and use', () => {
-    peerlab(folder, 'init', '--module', 'relays')
+    peerlab(folder, 'module', 'new', 'relays')
     run(folder, 'npm', 'pack', '--silent')
     const other = emptyFolder('with a module')
     run(other, 'npm', 'install', packed, join(folder, 'relays-0.1.0.tgz'))
@@ -177,7 +177,7 @@ describe('a command that needs optional packages', () => {
   // This comes last, because the tutorial's test expects Slidev to be missing.
   it("builds an author's deck with Slidev 53.0.0, which earlier releases pinned in their workspaces", async () => {
     run(folder, 'npm', 'install', '--save-dev', '--save-exact', '@slidev/cli@53.0.0')
-    peerlab(folder, 'init', '--module', 'relays')
+    peerlab(folder, 'module', 'new', 'relays')
     expect(await exportPdf('relays')).toBeGreaterThan(1)
   })
 })

@@ -18,13 +18,13 @@ test('`lab send` and `lab check` report progress to the workshop session, and ig
   const lab = (...args: readonly string[]) => call(['lab', ...args])
   const presenter = await room.presenter()
 
-  expect(await lab('show')).toMatchObject({ code: 2, stderr: expect.stringContaining('lab send 00-hello --session') })
+  expect(await lab('send')).toMatchObject({ code: 2, stderr: expect.stringContaining('lab send 00-hello --session') })
   const unusedAddress = `localhost:${await unusedPort()}`
-  expect(await lab('show', '--session', unusedAddress)).toMatchObject({
+  expect(await lab('send', '--session', unusedAddress)).toMatchObject({
     code: 3,
     stderr: expect.stringContaining(unusedAddress),
   })
-  const shown = await lab('show', '--name', 'Ann', '--session', room.url.replace('http://', ''))
+  const shown = await lab('send', '--name', 'Ann', '--session', room.url.replace('http://', ''))
   expect(shown).toMatchObject({
     code: 0,
     stdout: expect.stringContaining('labs/00-hello/hello.ts to the presenter (Ann, number 1)'),

@@ -21,7 +21,7 @@ test('the solution earns full points, "lab reset" restores the starter, and "mod
   expect((await peerlab('grade', 'two-hops')).stdout).toContain('100 of 100 points')
   await peerlab('lab', 'reset', 'two-hops')
   expect(readFileSync(file, 'utf8')).toBe(starter)
-  expect((await peerlab('course', 'check', 'two-hops')).stdout).toContain('17 passed, 0 failed')
+  expect((await peerlab('module', 'check', 'two-hops')).stdout).toContain('17 passed, 0 failed')
 })
 
 test('"lab solution --beside" leaves out the markers', async () => {
@@ -44,11 +44,11 @@ test('"module check" fails after an edit to the unmarked code, until "module sta
   const starter = inFolder('labs/two-hops/relay.ts')
   writeFileSync(solution, `\uFEFF${readFileSync(solution, 'utf8')}// A new comment.\n`.replaceAll('\n', '\r\n'))
   writeFileSync(starter, '// My own attempt.')
-  expect(await peerlab('course', 'check', 'two-hops')).toMatchObject({
+  expect(await peerlab('module', 'check', 'two-hops')).toMatchObject({
     code: 1,
     stdout: expect.stringContaining('To generate it, run: npx peerlab module starter two-hops'),
   })
-  const [, backup] = /are saved in (.*)\.$/m.exec((await peerlab('course', 'starter', 'two-hops')).stdout)!
+  const [, backup] = /are saved in (.*)\.$/m.exec((await peerlab('module', 'starter', 'two-hops')).stdout)!
   expect(readFileSync(join(folder, backup!, 'relay.ts'), 'utf8')).toBe('// My own attempt.')
   expect(readFileSync(starter, 'utf8')).toMatch(/^import [^\r]*Track the subscribers[^\r]*A new comment\.\n$/)
 })

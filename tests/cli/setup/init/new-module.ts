@@ -15,7 +15,7 @@ export function useNewModule() {
     commands = new CommandProcess({ PEERLAB_WORKSPACE: folder })
     const manifest = { name: 'mine', dependencies: { peerlab: 'file:peerlab.tgz', other: '1.0.0' } }
     writeFileSync(inFolder('package.json'), JSON.stringify(manifest))
-    expect(await peerlab('init', '--module', 'two-hops')).toMatchObject({ code: 0, stderr: '' })
+    expect(await peerlab('module', 'new', 'two-hops')).toMatchObject({ code: 0, stderr: '' })
   })
   afterAll(() => commands.end())
   return { folder, inFolder, peerlab }

@@ -26,25 +26,20 @@ function termsUnder(heading: string, help: string): string[] {
 
 test('the main help groups the commands by role and omits the command that only npm calls', async () => {
   const help = await helpOf('peerlab')
-  expect(help.match(/(?<=^ )\w+(?=:$)/gm)).toEqual(['Learn', 'Present', 'Teach', 'Experiment', 'Author', 'Deprecated'])
+  expect(help.match(/(?<=^ )\w+(?=:$)/gm)).toEqual(['Learn', 'Present', 'Teach', 'Experiment', 'Author'])
   expect(help).toMatch(/^ Teach:\n {2}class .*\n {2}grade .*\n\n/m)
   const names = program.commands.map((command) => command.name())
-  expect(termsUnder('Commands:', help)).toEqual([
-    ...names.filter((name) => name !== 'prepare' && name !== 'systems'),
-    'room',
-    'course',
-    'systems',
-  ])
+  expect(termsUnder('Commands:', help)).toEqual(names.filter((name) => name !== 'prepare'))
 })
 
 describe.each(commands)('the help of $name', ({ command, name, examples }) => {
   test('lists every subcommand and option under the standard headings, even if they are grouped', async () => {
     const help = await helpOf(name)
     expect(help).toMatch(new RegExp(`^Usage: ${name} [^]*--plain`))
-    const names = subcommandsOf(command).flatMap((child) => [child.name(), ...child.aliases()])
+    const names = subcommandsOf(command).map((child) => child.name())
     expect(termsUnder('Commands:', help).toSorted()).toEqual(names.toSorted())
     expect(termsUnder('Options:', help).toSorted()).toEqual(
-      [...command.options.map(({ flags }) => flags), '-h, --help'].toSorted(),
+      [...command.options.filter(({ hidden }) => !hidden).map(({ flags }) => flags), '-h, --help'].toSorted(),
     )
   })
 

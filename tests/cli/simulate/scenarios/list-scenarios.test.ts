@@ -1,14 +1,9 @@
 /** Tests the scenario and system listings, and the discovery of module scenarios. */
 import { scenarios } from '@peerlab/engine'
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { projectRoot } from '../../../../cli/shared/project.ts'
 import type * as OfModules from '../../../../cli/grading/lab/module-scenario.ts'
-import { listSystems } from '../../../../cli/simulate/systems/list-systems.ts'
-import { systems } from '../../../../course/field-guide/index.ts'
 import { writeFiles } from '../../support/class.ts'
-import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, workspace } from '../../support/workspace.ts'
 import { expectCommands } from '../../support/commands.ts'
 import { call } from '../../support/peerlab.ts'
@@ -27,23 +22,6 @@ test('finds module scenarios among the top-level TypeScript files in scenarios/ 
     undefined,
     undefined,
   ])
-})
-
-test('"peerlab systems" prints a code sample only for systems that have one, and ends its list with an example command', () => {
-  const outputFor = (id: string | undefined): string => {
-    const context = terminal()
-    listSystems(context, { id, json: false })
-    return context.captured.out
-  }
-  for (const { id, name, years, code, shows } of systems) {
-    const program =
-      code === undefined
-        ? ''
-        : `Run it locally with its real packages:\n\n${readFileSync(join(projectRoot, code), 'utf8')}\n`
-    expect(outputFor(id)).toContain(`\n\n${program}${shows}\nIn the terminal: `)
-    expect(outputFor(id).split('\n\nSearch: ')[0]).toBe(`${name}, ${years}`)
-  }
-  expect(outputFor(undefined)).toMatch(new RegExp(`\n\n.* systems ${systems[0]!.id}\n$`))
 })
 
 test('lists every scenario with its summary, and ends with example commands', async () => {
@@ -66,14 +44,7 @@ test("--json lists every scenario with the documented keys, using null for those
   expect(entries).toEqual(expected)
 })
 
-test('"peerlab systems" lists every system, as text and as JSON', async () => {
-  const { stdout } = await call(['systems'])
-  expect(stdout.match(/^[\w-]+: .*/gm)).toEqual(systems.map(({ id, name, years }) => `${id}: ${name}, ${years}`))
-  const entries = JSON.parse((await call(['systems', '--json'])).stdout)
-  expect(entries).toMatchObject(systems.map(({ id }) => ({ id, link: expect.stringMatching(/^peerlab:/) })))
-})
-
-test('describes one scenario or system in full', async () => {
+test('describes one scenario in full', async () => {
   writeFiles(workspace, {
     'relay.ts': `import { defineScenario, findScenario } from '@peerlab/engine'
 export default defineScenario({
