@@ -236,7 +236,7 @@ export default defineConfig({
       excludeFiles: [
         'labs/*/contract/**',
         'labs/**/*.test.ts',
-        'solutions/*/{mistakes,valid-designs,opponents,steps}.ts',
+        'solutions/*/{mistakes,valid-designs,opponents}.ts',
         messageBoard,
       ],
       rules: deterministicRules('lab'),

@@ -18,8 +18,7 @@ export function registerScript(script: DemoScript): void {
   if (page.onScriptAdded !== undefined) return page.onScriptAdded()
   page.onScriptAdded = () => {}
   afterDeferredScripts(script.element, () => {
-    if (customElements.get(tagName) === undefined) customElements.define(tagName, DemoElement)
-    else watchLegacyElements()
+    customElements.define(tagName, DemoElement)
     page.onScriptAdded = renderAll
   })
 }
@@ -70,10 +69,7 @@ class DemoElement extends HTMLElement {
   }
 }
 
-/**
- * Scripts exported by earlier releases only work if they define the custom element themselves, and they only show their
- * own scenarios. So we let those scripts run first, and then take over the elements whose scenarios we have.
- */
+/** Waits for the page's other scripts, so that a demo doesn't report an unknown scenario until its script loads. */
 function afterDeferredScripts(script: HTMLScriptElement | null, callback: () => void): void {
   const isDeferred = document.readyState === 'interactive' && script?.defer === true && !script.async
   if (document.readyState !== 'loading' && !isDeferred) return callback()
@@ -81,15 +77,6 @@ function afterDeferredScripts(script: HTMLScriptElement | null, callback: () => 
     document.addEventListener('DOMContentLoaded', resolve)
     addEventListener('load', resolve)
   }).then(callback)
-}
-
-function watchLegacyElements(): void {
-  new MutationObserver(renderAll).observe(document, {
-    subtree: true,
-    childList: true,
-    attributeFilter: [...attributeNames],
-  })
-  renderAll()
 }
 
 function renderAll(): void {
@@ -100,10 +87,8 @@ function render(element: Element): void {
   const root = element.shadowRoot
   if (root === null) return
   const attributes = readAttributes(element)
-  // If no script from this release has the scenario, any of those scripts can show the error. However, a script from an
-  // earlier release might still have the scenario.
-  const fallback = element instanceof DemoElement ? page.scripts[0] : undefined
-  const script = element.isConnected ? (findScript(element, scenarioOf(attributes)) ?? fallback) : undefined
+  // If no script has the scenario, any of them can show the error.
+  const script = element.isConnected ? (findScript(element, scenarioOf(attributes)) ?? page.scripts[0]) : undefined
   const current = mounted.get(element)
   if (current?.container.parentNode === root && isSameFile(current.script, script))
     return current.demo.update(attributes)

@@ -43,7 +43,7 @@ async function withdraw(): Promise<void> {
 }
 
 async function sendCode(): Promise<void> {
-  const receipt = reporter.value!.send({ files: allFiles(labWork.work.value), allowsErrors: true })
+  const receipt = reporter.value!.send({ files: allFiles(labWork.work.value) })
   codeStatus.value = await receipt.then(({ number }) => text.sent(number), messageOf)
 }
 </script>

@@ -11,7 +11,7 @@ import type { LabWork } from './use-work.ts'
 export type Pane = 'task' | 'code' | 'picture'
 
 /**
- * Follows the part of the URL after the lab's ID. It names a step or a drawer, or else, in an older link, a tab.
+ * Follows the part of the URL after the lab's ID. It names a step, a drawer, or an incident's dashboard.
  * Without it, a new student starts at the intro, and a returning one at their next task.
  */
 export function useLabNavigation(
@@ -38,8 +38,7 @@ export function useLabNavigation(
     if (part === 'api' || part === 'questions' || (part === 'network' && lab.id === nodeLab)) return drawer.open(part)
     if (lab.tasks[step.value] === undefined) step.value = nextTask(lab, work.value.passed)
     drawer.open(undefined)
-    if (part === 'file') tab.value = 'code'
-    else if (part === 'run' || part === 'dashboard') tab.value = 'picture'
+    if (part === 'dashboard') tab.value = 'picture'
   }
   watch(linked, open, { immediate: true })
 

@@ -86,7 +86,7 @@ async function upload(room: LabSession | undefined, lab: Manifest, command: 'sen
   const source = workingSource(lab)
   const files =
     source === undefined ? readLabFiles(id) : Object.fromEntries(source.files.map(({ path, text }) => [path, text]))
-  const work = { from, name, lab: id, files, ...(command === 'join' ? { plays: true } : { allowsErrors: true }) }
+  const work = { from, name, lab: id, files, plays: command === 'join' }
   const { number, problem } = await send(room, work, source === undefined ? requestTimeoutMs : compileTimeoutMs)
   return { participant: name === undefined ? `number ${number}` : `${name}, number ${number}`, problem }
 }

@@ -18,7 +18,7 @@ export interface SpokenLine {
 }
 
 /** Matches the opening tag of a cue's list item or paragraph, up to the end of the cue. */
-const cuePattern = /<(li|p)\b([^>]*)>((?:\s*<p\b[^>]*>)?<strong>(SAY|ASK|NEXT|DO|SEE|CLICK)<\/strong>)/g
+const cuePattern = /<(li|p)\b([^>]*)>((?:\s*<p\b[^>]*>)?<strong>(SAY|ASK|NEXT|DO|SEE)<\/strong>)/g
 
 /**
  * Adds `data-cue` and `data-state` to each line of the script. The state is `done`, `current`, `pending` for the press
@@ -64,21 +64,12 @@ interface Line {
 /** If the notes have more presses than the slide, the last beat gets the remaining lines, so that none is skipped. */
 function readLines(notesHtml: string, presses: number): readonly Line[] {
   const matches = [...notesHtml.matchAll(cuePattern)]
-  const pressCue = pressCueOf(
-    matches.map((match) => match[4]!),
-    presses,
-  )
   let beat = 0
   return matches.map(({ 0: opening, 1: tag, 4: cue = '', index }) => {
     const start = index + opening.length
     const html = notesHtml.slice(start, notesHtml.indexOf(`</${tag}>`, start)).replace(/<\/?p\b[^>]*>/g, '')
-    const isPress = cue === pressCue && beat < presses
+    const isPress = cue === 'NEXT' && beat < presses
     if (isPress) beat++
     return { cue, html: html.trim(), isPress, beat }
   })
-}
-
-/** Older notes use CLICK both for presses and for other directions. If there are too many, we can't tell them apart. */
-function pressCueOf(cues: readonly string[], presses: number): string {
-  return cues.includes('NEXT') || cues.filter((cue) => cue === 'CLICK').length > presses ? 'NEXT' : 'CLICK'
 }

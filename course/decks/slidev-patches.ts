@@ -1,6 +1,5 @@
 /**
- * The changes to Slidev 53's client for which it has no extension point. Check each one when you upgrade Slidev. They
- * must still apply to 53.0.0, which authors' workspaces pin.
+ * The changes to Slidev 53's client for which it has no extension point. Check each one when you upgrade Slidev.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -27,16 +27,10 @@ export function applyMistake(solution: string, { name, changes }: Pick<Mistake, 
   }, solution)
 }
 
-/**
- * The code that one task adds to the reference solution. A lab lists its steps from the last task to the second, so
- * undoing them in order yields the solution as it stands after each task. A task that needs no new code has no step.
- */
+/** The code that one task adds to the reference solution. Peerlab takes this from the answers in `tasks.md`. */
 export interface SolutionStep {
-  /** The task's ID. Omit it for code that no task asks for, which is removed first. */
+  /** The task's ID. */
   readonly task?: string
-  /**
-   * Search-and-replace pairs that remove or disable the code. Each search string must occur exactly once, and ` … `
-   * in it matches the shortest run of any text.
-   */
+  /** Search-and-replace pairs that remove the code. */
   readonly undo: Mistake['changes']
 }

@@ -1,6 +1,6 @@
 /** Tracks how long one computer has failed each rule of a lab, and decides when that counts as being stuck. */
 import * as v from 'valibot'
-import { compileRule, type FailingTask, type PersonState } from '../protocol/lab-board.ts'
+import { compileRule, type PersonState } from '../protocol/lab-board.ts'
 import type { LabWork } from '../protocol/messages.ts'
 import type { BoardTask } from './tasks.ts'
 
@@ -73,7 +73,7 @@ export function personState(effort: Effort, nowMs: number, hasAsked = false): Pe
 
 /** Applies a check's result, or a heartbeat if the report has no result. */
 export function applyReport(before: Effort, work: LabWork, tasks: readonly BoardTask[], nowMs: number): Effort {
-  const { passed = [], isWatching = false, simulated } = work
+  const { passed = [], failure, isWatching = false, simulated } = work
   const effort: Effort = {
     ...before,
     everPassed: tasks.map(({ id }) => id).filter((id) => passed.includes(id) || before.everPassed.includes(id)),
@@ -82,7 +82,6 @@ export function applyReport(before: Effort, work: LabWork, tasks: readonly Board
     isWatching,
     isSimulated: simulated !== undefined,
   }
-  const failure = reportedFailure(work, tasks)
   if (failure === undefined) return effort
 
   const setbacks = effort.current === undefined ? effort.earlier : [...effort.earlier, effort.current]
@@ -111,18 +110,7 @@ function pruneSetbacks(setbacks: readonly Setback[], passed: readonly string[]):
     .slice(-maxEarlierSetbacks)
 }
 
-/**
- * Returns null if nothing fails, and undefined for a heartbeat. Earlier releases report only the passing tasks, from
- * which we infer the failing one.
- */
-function reportedFailure(work: LabWork, tasks: readonly BoardTask[]): FailingTask | null | undefined {
-  const { passed, failure, isWatching } = work
-  if (failure !== undefined || isWatching || passed === undefined) return failure
-  const next = tasks.find(({ id }) => !passed.includes(id))
-  return next === undefined ? null : { task: next.id }
-}
-
-/** `lab check` and earlier releases send no heartbeats. */
+/** `lab check` sends no heartbeats. */
 function offlineAt({ seenAt, isWatching }: Effort): number {
   return seenAt + (isWatching ? heartbeatTimeoutMs : maxIdleMs)
 }

@@ -48,7 +48,6 @@ export const labWorkSchema = v.object({
   ),
   error: v.exactOptional(v.string()),
   simulated: v.exactOptional(v.object({ headStartMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxHeadStartMs)) })),
-  allowsErrors: v.exactOptional(v.boolean()),
   files: v.exactOptional(v.record(v.string(), v.string())),
   plays: v.exactOptional(v.boolean()),
 }) satisfies v.GenericSchema<LabWork>
@@ -143,11 +142,11 @@ export class SessionLabs {
   }
 
   async #receiveFiles(work: LabWork, files: SubmittedFiles): Promise<LabWorkReceipt> {
-    const { from, lab, plays, allowsErrors } = work
+    const { from, lab, plays } = work
     const code = await readSubmittedCode(this.#workspace, lab, files, this.#bundleSent, this.#compileSent)
     if (code === undefined)
       throw new RejectedRequestError(`The main file for lab ${lab} is missing.\nMake sure that you haven't renamed it.`)
-    if (code.problem !== undefined && (plays || !allowsErrors))
+    if (code.problem !== undefined && plays)
       throw new RejectedRequestError(`Your file doesn't compile: ${code.problem}\nFix the error and send it again.`)
     const key = this.#keyOf('files', from)
     const { number, name } = this.#register(key, work)

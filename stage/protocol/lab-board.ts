@@ -32,7 +32,7 @@ export const excerptLines = 11
 
 export interface FailingTask {
   readonly task: string
-  /** Omitted by earlier releases, and for a check that doesn't name its rules. */
+  /** Omitted for a check that doesn't name its rules. */
   readonly rule?: string | undefined
 }
 

@@ -321,7 +321,7 @@ export interface LabWork {
   readonly lab: string
   /** The IDs of the passing tasks. */
   readonly passed?: readonly string[]
-  /** The check's first failure, or null if it passed. Omitted before the first check, and by earlier releases. */
+  /** The check's first failure, or null if it passed. Omitted before the first check, and in a heartbeat. */
   readonly failure?: FailingTask | null
   /** True if this computer sends heartbeats, which are reports without `passed`. */
   readonly isWatching?: boolean
@@ -331,11 +331,9 @@ export interface LabWork {
   readonly error?: string
   /** Sent by `rehearse --audience`. A failure starts out this old, so that the presenter needn't wait for it. */
   readonly simulated?: { readonly headStartMs: number }
-  /** True to send `files` even if they don't compile. Earlier releases expect a refusal. */
-  readonly allowsErrors?: boolean
   /** Code for the presenter to run on the projector, keyed by file name. */
   readonly files?: { readonly [name: string]: string }
-  /** True to enter the files in the arena as well. */
+  /** True to enter the files in the arena as well, which requires that they compile. */
   readonly plays?: boolean
 }
 

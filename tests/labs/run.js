@@ -21,8 +21,7 @@ const root = join(import.meta.dirname, '..', '..')
 const config = existsSync(join(root, 'vitest.labs.config.ts')) ? ['--config', 'vitest.labs.config.ts'] : []
 const userArgs = process.argv.slice(2).flatMap((arg, i, all) => {
   const isFilter = countFilters(all.slice(0, i + 1)) > countFilters(all.slice(0, i))
-  // Test names used to start with "labs/", so `-t labs/03-gossip` has to keep selecting that lab.
-  return isFilter ? expandLabName(arg) : arg.replace(/^labs\/(?=.)/, '')
+  return isFilter ? expandLabName(arg) : arg
 })
 const exclude = userArgs.some((arg) => arg.includes('-challenge/')) ? [] : ['--exclude=labs/*-challenge/**']
 const args = ['node_modules/vitest/vitest.mjs', 'run', ...config, ...exclude, ...userArgs]
@@ -37,5 +36,5 @@ function expandLabName(filter) {
   const labs = /\.(?:test|spec)\b/.test(filter) ? [] : matchLabs(readManifests(), filter)
   if (labs.length > 0) return labs.map(({ id }) => `labs/${id}/`)
   // Vitest would find `3` in 13-agreement.
-  return isNumber(filter) ? `labs/${filter}-` : filter.replace(/^labs\/(?=.)/, '')
+  return isNumber(filter) ? `labs/${filter}-` : filter
 }

@@ -34,8 +34,8 @@ test.each([course, ...modules])('each slide of $id follows slides/house-style.md
 })
 
 test('component names are unique across modules, because slides refer to components by name alone', () => {
-  const names = globSync(['*/{components,overlays}/**/*.vue', '../ui/*/**/*.vue'], { cwd: slidesFolder }).map(
-    (file) => basename(file),
+  const names = globSync(['*/{components,overlays}/**/*.vue', '../ui/*/**/*.vue'], { cwd: slidesFolder }).map((file) =>
+    basename(file),
   )
   expect(names.length).toBeGreaterThan(0)
   expect(
@@ -93,13 +93,16 @@ describe.each(modules)('deck $id', ({ id, folder, slides }) => {
 
   test('speaker notes refer to slides only by ids that exist, never by number or position', () => {
     const ids = slides.map(({ frontmatter }) => frontmatter['id'])
-    const targets: (string | number)[] = []
+    const targets: string[] = []
     replaceSlideReferences(notes, (target) => String(targets.push(target)))
     expect(
       targets.filter((target) => !ids.includes(target)),
       'Write "slide #<id>", with an id from this deck',
     ).toEqual([])
-    expect(notes.match(/\bthe (?:next|previous) (?:slide|demo)s?\b/gi), 'Write "slide #<id>" instead').toBeNull()
+    expect(
+      notes.match(/\bslides? \d|\bthe (?:next|previous) (?:slide|demo)s?\b/gi),
+      'Write "slide #<id>" instead',
+    ).toBeNull()
   })
 
   test("the deck has at least one slide that asks a question before its title reveals the demo's result", () => {

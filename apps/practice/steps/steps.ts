@@ -9,11 +9,11 @@ export const intro: Step = -1
 
 type LabOutline = Pick<Manifest, 'id' | 'tasks'>
 
-/** Returns the step that a link such as `#03-gossip/spread` names. Older links call the intro `task`. */
+/** Returns the step that a link such as `#03-gossip/spread` names. */
 export function stepNamed({ tasks }: LabOutline, name: string | undefined): Step | undefined {
   const index = tasks.findIndex(({ id }) => id === name)
   if (index >= 0) return index
-  if (name === 'intro' || name === 'task') return intro
+  if (name === 'intro') return intro
   return name === 'results' ? tasks.length : undefined
 }
 

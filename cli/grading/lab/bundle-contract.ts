@@ -29,7 +29,6 @@ export async function bundleContract(lab: string, engineLocation: BundleTarget):
     ['{ mistakes }', join(solution, 'mistakes.ts')],
     ['{ validDesigns }', join(solution, 'valid-designs.ts')],
     ['{ opponents }', join(solution, 'opponents.ts')],
-    ['{ steps }', join(solution, 'steps.ts')],
   ] as const
   const contents = [
     ...exported

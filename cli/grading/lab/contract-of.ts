@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Contract, Mistake, Opponent, SolutionStep, ValidDesign } from '@peerlab/engine/judging'
+import type { Contract, Mistake, Opponent, ValidDesign } from '@peerlab/engine/judging'
 import { projectRoot } from '../../shared/project.ts'
 import { foldersOf } from './lab-folders.ts'
 
@@ -22,9 +22,6 @@ export const validDesignsOf = (lab: string): Promise<readonly ValidDesign[]> =>
 
 /** Returns a lab's arena bots, or an empty list if it has no opponents.ts. */
 export const opponentsOf = (lab: string): Promise<readonly Opponent[]> => listOf(lab, 'opponents')
-
-/** Returns the code that each task adds to a lab's solution, or an empty list if it has no steps.ts. */
-export const stepsOf = (lab: string): Promise<readonly SolutionStep[]> => listOf(lab, 'steps')
 
 async function listOf<T>(lab: string, name: string, file = name): Promise<readonly T[]> {
   const { root, solution } = foldersOf(lab)

@@ -15,7 +15,7 @@ import { projectRoot } from '../../shared/project.ts'
 import { derivedFrom, withOrigins } from '../starter/derived-file.ts'
 import { findStaleStarter, generatedStarters, starterFiles } from '../starter/marked-solution.ts'
 import { checkMistake, checkRewrite, checkValidDesign } from './check-edits.ts'
-import { checkSteps, checkTaskTexts, solutionVersions } from './check-steps.ts'
+import { checkSteps, checkTaskTexts } from './check-steps.ts'
 import {
   findInSandbox,
   findTimeout,
@@ -25,7 +25,8 @@ import {
   commandLabels,
 } from './grade-derived.ts'
 import { messageWithout } from '../../grading/failure-details.ts'
-import { checkAnswers } from './answer-versions.ts'
+import type { DerivedFiles } from '../starter/derived-file.ts'
+import { answerVersions, checkAnswers } from './answer-versions.ts'
 import { updatedReadme } from './generated-readme.ts'
 import { checkHints } from './check-hints.ts'
 import { checkRules, mustListRules, readRules } from './check-rules.ts'
@@ -93,7 +94,7 @@ async function* checkLab(manifest: Manifest, grader: Grader, select: SelectEdits
   const solutionProblem = await checkSolution(manifest, grader)
   yield { lab, check: 'the reference solution earns full points', problem: solutionProblem }
   const stepsCheck = 'the tasks can be done one at a time'
-  const versions = await solutionVersions(manifest).catch((error: Error) => error)
+  const versions = tryAnswerVersions(manifest)
   if (versions instanceof Error) yield { lab, check: stepsCheck, problem: versions.message }
   else if (versions.length > 0) {
     yield { lab, check: 'the answers lead to the reference solution', ...advice(checkAnswers(manifest)) }
@@ -131,6 +132,14 @@ async function* checkLab(manifest: Manifest, grader: Grader, select: SelectEdits
   for (const rewrite of select(rewrites, 'rewrites')) {
     const problem = await checkRewrite(manifest, rewrite)
     yield { lab, check: `a solution that ${rewrite.description} earns full points`, ...advice(problem) }
+  }
+}
+
+function tryAnswerVersions(manifest: Manifest): DerivedFiles[] | Error {
+  try {
+    return answerVersions(manifest)
+  } catch (error) {
+    return error as Error
   }
 }
 

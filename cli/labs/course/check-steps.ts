@@ -6,11 +6,7 @@ import type { Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
 import { readLabText } from '../read-lab-text.ts'
 import type { DerivedFiles } from '../starter/derived-file.ts'
-import { solutionFile } from '../starter/solution-text.ts'
 import { commandLabels, findTimeout, gradeDerived } from './grade-derived.ts'
-import { undoSteps } from '../../compat/legacy-steps.ts'
-import { answerVersions } from './answer-versions.ts'
-import { stepsOf } from '../../grading/lab/contract-of.ts'
 
 const wordLimit = 100
 
@@ -23,13 +19,6 @@ export function checkTaskTexts(manifest: Manifest): string | undefined {
   const starter = Object.fromEntries(manifest.files.map((file) => [file, starterText(manifest, file)]))
   const lost = manifest.tasks.find(({ id, opens }) => opens && taskPlace(manifest, id, starter).ranges.length === 0)
   return lost && `task ${lost.id} opens ${JSON.stringify(lost.opens)}, which the starter doesn't declare`
-}
-
-/** The solution after each task, or an empty list if the lab doesn't say. Throws if a step is out of date. */
-export async function solutionVersions(manifest: Manifest): Promise<DerivedFiles[]> {
-  const steps = await stepsOf(manifest.id)
-  if (steps.length === 0) return answerVersions(manifest)
-  return undoSteps(manifest, new Map(manifest.files.map((file) => [file, solutionFile(manifest.id, file)])), steps)
 }
 
 /** Each task's version of the solution must pass the tasks so far, and fail the next one that needs new code. */

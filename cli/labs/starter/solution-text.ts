@@ -6,7 +6,7 @@ import { applyPatch, derivedFrom, type DerivedFile, type DerivedFiles } from './
 import { unmarkedLines } from './markers.ts'
 
 /** Returns a file of a lab's reference solution, with LF line endings and without the author's markers. */
-export function solutionFile(lab: string, file: string): DerivedFile {
+function solutionFile(lab: string, file: string): DerivedFile {
   const lines = unmarkedLines(readText(join(foldersOf(lab).solution, file)))
   return derivedFrom(
     `solutions/${lab}/${file}`,

@@ -12,7 +12,6 @@ import type { PublicUrls } from './public-urls.ts'
 import { publishSite } from './publish-site.ts'
 import { redirectTo } from './redirect-page.ts'
 import { recordFile } from './site-record.ts'
-import { looksLikeSite } from '../../compat/unrecorded-site.ts'
 
 export interface BuildRequest extends PublicUrls {
   readonly out: string
@@ -64,7 +63,7 @@ function checkOutputDir(siteDir: string): void {
   if (!existsSync(siteDir)) return
   const fix = 'Choose a new or empty directory with --out.'
   if (!statSync(siteDir).isDirectory()) throw new UsageError(`${siteDir} is a file, not a directory.`, fix)
-  if (existsSync(join(siteDir, recordFile)) || looksLikeSite(siteDir)) return
+  if (existsSync(join(siteDir, recordFile))) return
   const other = namesIn(siteDir).find((name) => !hostingFiles.test(name))
   if (other !== undefined)
     throw new UsageError(`${siteDir} isn't a Peerlab site and contains other files, such as ${other}.`, fix)

@@ -1,7 +1,6 @@
 import { lstatSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { hashFile, listFiles, readRecord, type SiteRecord } from './site-record.ts'
-import { findGeneratedFiles, looksLikeSite } from '../../compat/unrecorded-site.ts'
 
 /** The changes that update an output directory to the newly built site. Paths are relative to the site's root. */
 export interface UpdatePlan {
@@ -13,8 +12,6 @@ export interface UpdatePlan {
   readonly conflicts: readonly string[]
   /** Files that would have been replaced or removed if the user hadn't written or edited them. */
   readonly kept: readonly string[]
-  /** If false, we can't detect whether the user edited the files in `remove`. */
-  readonly hasRecord: boolean
 }
 
 /** We can keep the user's version of these files without breaking the site, which isn't true of any other. */
@@ -24,13 +21,10 @@ export function planUpdate(siteDir: string, next: SiteRecord): UpdatePlan {
   const record = readRecord(siteDir)
   const existing = listFiles(siteDir)
   const hashOf = (path: string): string => hashFile(join(siteDir, path))
-  const generated =
-    record === undefined && looksLikeSite(siteDir)
-      ? findGeneratedFiles(siteDir, new Set(next.keys()))
-      : new Set(existing.filter((path) => record?.has(path) === true && record.get(path) === hashOf(path)))
+  const generated = new Set(existing.filter((path) => record.has(path) && record.get(path) === hashOf(path)))
 
   const upToDate = new Set(existing.filter((path) => next.has(path) && next.get(path) === hashOf(path)))
-  const kept = existing.filter((path) => record?.has(path) === true && !next.has(path) && !generated.has(path))
+  const kept = existing.filter((path) => record.has(path) && !next.has(path) && !generated.has(path))
   const write: string[] = []
   const conflicts = new Set<string>()
   for (const path of next.keys()) {
@@ -41,7 +35,7 @@ export function planUpdate(siteDir: string, next: SiteRecord): UpdatePlan {
     else conflicts.add(obstacle)
   }
   const remove = [...generated].filter((path) => !upToDate.has(path))
-  return { write, remove, conflicts: [...conflicts], kept, hasRecord: record !== undefined }
+  return { write, remove, conflicts: [...conflicts], kept }
 }
 
 /** Returns the path itself if it exists, or a file or symbolic link that blocks one of its parent directories. */

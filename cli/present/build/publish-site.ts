@@ -53,7 +53,6 @@ export async function publishSite(context: Context, options: SiteOptions): Promi
   let editedLabFiles: readonly string[] = []
   const messages = await updateSite({
     siteDir,
-    backupParentDir: join(workspaceRoot, '.peerlab'),
     async build(dir) {
       editedLabFiles = await publishStarters(dir, courseDir, workspaceRoot)
       for (const [index, { title, run }] of steps.entries()) {

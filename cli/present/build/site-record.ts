@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { entriesIn } from '../../../shared/list-files.ts'
 
-/** Lists the files that the last build wrote. Earlier releases left this file empty. */
+/** Lists the files that the last build wrote. */
 export const recordFile = '.peerlab-site'
 
 /** Maps each file's path, relative to the site and with forward slashes, to its `hashFile()`. */
@@ -12,13 +12,13 @@ export type SiteRecord = ReadonlyMap<string, string>
 
 const recordSchema = v.object({ version: v.literal(1), files: v.record(v.string(), v.string()) })
 
-/** Returns undefined if the record is missing, empty, or corrupt. */
-export function readRecord(siteDir: string): SiteRecord | undefined {
+/** If the record is missing or corrupt, it lists no files, so all of them count as the user's. */
+export function readRecord(siteDir: string): SiteRecord {
   try {
     const { files } = v.parse(recordSchema, JSON.parse(readFileSync(join(siteDir, recordFile), 'utf8')))
     return new Map(Object.entries(files))
   } catch {
-    return undefined
+    return new Map()
   }
 }
 

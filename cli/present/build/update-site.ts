@@ -9,11 +9,6 @@ import { formatRecord, hashFile, listFiles, recordFile, type SiteRecord } from '
 
 export interface UpdateOptions {
   readonly siteDir: string
-  /**
-   * Where to back up replaced files if the old site has no build record. It must be outside the site, which gets
-   * published.
-   */
-  readonly backupParentDir: string
   /** Writes the new site into an empty directory. */
   readonly build: (dir: string) => Promise<void>
 }
@@ -22,9 +17,9 @@ export interface UpdateOptions {
  * Replaces the site in an output directory, touching only the files that a build wrote. If the build fails, or if it
  * would overwrite one of the user's files, this throws and leaves the old site as it was.
  *
- * @returns messages about files that were kept or backed up
+ * @returns messages about files that were kept
  */
-export async function updateSite({ siteDir, backupParentDir, build }: UpdateOptions): Promise<readonly string[]> {
+export async function updateSite({ siteDir, build }: UpdateOptions): Promise<readonly string[]> {
   const newDir = mkdtempSync(join(tmpdir(), 'peerlab-site-'))
   try {
     await build(newDir)
@@ -36,18 +31,8 @@ export async function updateSite({ siteDir, backupParentDir, build }: UpdateOpti
         'Nothing was changed. Move or delete these files, then build again.',
       )
     }
-    const messages = plan.kept.map((path) => `Kept your version of ${path}.`)
-    if (!plan.hasRecord && plan.remove.length > 0) {
-      mkdirSync(backupParentDir, { recursive: true })
-      const backupDir = mkdtempSync(join(backupParentDir, 'site-backup-'))
-      for (const path of plan.remove) copyFileSync(join(siteDir, path), withParent(join(backupDir, path)))
-      messages.push(
-        `The previous build didn't record its files, so Peerlab can't detect whether you edited them.`,
-        `The files that were replaced or removed are backed up in ${backupDir}: ${summarize(plan.remove)}`,
-      )
-    }
     applyPlan(plan, siteDir, newDir, next)
-    return messages
+    return plan.kept.map((path) => `Kept your version of ${path}.`)
   } finally {
     tryRemoveFolder(newDir)
   }

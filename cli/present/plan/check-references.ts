@@ -24,7 +24,7 @@ export function checkReferences(
   for (const [index, line] of text.split('\n').entries()) {
     replaceSlideReferences(line, (target) => {
       // "Slide #3" is how many people write a plain number.
-      if (typeof target === 'number' || !Number.isNaN(Number(target))) return ''
+      if (!Number.isNaN(Number(target))) return ''
       const fullId = target.includes('/') ? target : `${deck}/${target}`
       if (skippedIds.includes(fullId))
         warnings.push(

@@ -5,13 +5,12 @@ import { replaceSlideReferences } from '../../../course/decks/slide-references.t
  * sentences that mention a skipped slide or module are dropped.
  *
  * @param html the notes as rendered by Slidev
- * @param numberOf maps a slide's id, or its number in its deck, to its number in the presentation. It returns undefined
- *   for a skipped slide.
+ * @param numberOf maps a slide's id to its number in the presentation, or to undefined if it's skipped
  * @param hasModule returns true if the module with this number is being presented
  */
 export function fitNotes(
   html: string,
-  numberOf: (target: string | number) => number | undefined,
+  numberOf: (id: string) => number | undefined,
   hasModule: (number: number) => boolean,
 ): string {
   const fitSentence = (sentence: string): string => {

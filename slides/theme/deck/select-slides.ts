@@ -56,19 +56,15 @@ export function selectSlides(router: Router): void {
   if (workshop !== undefined) keepTitle(router, workshop.title)
 }
 
-function notesOf({ id, source, own, changes, notesHtml }: ShownSlide, html: string): string {
-  const numberOf = (target: string | number): number | undefined => {
-    const fullId = String(target).includes('/') ? String(target) : `${id.split('/')[0]}/${target}`
-    const index = shownSlides.findIndex((each) =>
-      typeof target === 'string'
-        ? [each.id, ...each.aliases].includes(fullId)
-        : each.source.module === source.module && each.source.number === target,
-    )
+function notesOf({ id, own, changes, notesHtml }: ShownSlide, html: string): string {
+  const numberOf = (target: string): number | undefined => {
+    const fullId = target.includes('/') ? target : `${id.split('/')[0]}/${target}`
+    const index = shownSlides.findIndex((each) => [each.id, ...each.aliases].includes(fullId))
     return index === -1 ? undefined : index + 1
   }
   if (notesHtml !== undefined) {
     // In a plan's notes, a number already counts the slides on screen.
-    const shownNumber = (target: string | number): number | undefined => Number(target) || numberOf(target)
+    const shownNumber = (target: string): number | undefined => Number(target) || numberOf(target)
     return fitNotes(notesHtml, shownNumber, () => true)
   }
   if (own === undefined)

@@ -72,7 +72,6 @@ test.each([
   ['beta', 'Intro'],
   ['beta/receive', 'receive'],
   ['beta/results', 'Results'],
-  ['beta/task', 'Intro'],
   ['beta/checks', 'send'],
 ])('#%s opens the step %s', async (fragment, step) => {
   const { page, navigate } = await open()

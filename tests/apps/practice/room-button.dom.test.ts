@@ -39,7 +39,7 @@ test('sends only IDs, once per attempt, until the student volunteers their code'
   await pass(5000)
   expect(requests).toEqual([{ passed: [] }, { passed: [], failure }, {}])
   await click(page, strings.room.send)
-  expect(requests.at(-1)).toEqual({ files, allowsErrors: true })
+  expect(requests.at(-1)).toEqual({ files })
   expect(page.text()).toContain(strings.room.sent(4))
 })
 

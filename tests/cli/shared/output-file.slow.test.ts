@@ -3,10 +3,8 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { hasDirectorySuffix } from '../../../cli/shared/output-file.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
-import { normalizePaths } from '../../support/transcript.ts'
 import { writeFiles } from '../support/class.ts'
 import { expectCommands } from '../support/commands.ts'
-import { call } from '../support/peerlab.ts'
 
 test('refuses a directory path for a file to create, and writes nothing', async () => {
   const dir = createTempDir()
@@ -17,15 +15,6 @@ test('refuses a directory path for a file to create, and writes nothing', async 
     join('notes', 'config.json'),
     'old',
   ])
-})
-
-test('a sweep still opens the file that an earlier release created for a trailing slash', async () => {
-  const dir = createTempDir()
-  writeFiles(dir, { old: '' })
-  const { stdout } = await call(['sweep', 'hello', '--seeds', '1', '--out', 'old/'], { cwd: dir })
-  expect(normalizePaths(stdout, { dir })).toBe(
-    'Saved 1 run to <dir>/old.\nTo see the results, run: npx peerlab sweep merge "<dir>/old"\n',
-  )
 })
 
 test.each([

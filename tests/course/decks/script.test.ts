@@ -28,14 +28,6 @@ describe('markScript', () => {
     expect(statesOf(demo, 5, 9)).toBe('done done done done current current')
   })
 
-  test.each([
-    ['one for each press', 1, 2, 'done current pending later'],
-    ['fewer than the presses', 3, 4, 'done done current current'],
-    ['more than the presses', 0, 1, 'current current current current'],
-  ])('follows CLICK cues as well as it can when there are %s', (_, pressed, total, states) => {
-    expect(statesOf(notesOf('SAY a', 'CLICK b', 'CLICK c', 'SEE d'), pressed, total)).toBe(states)
-  })
-
   test('marks each item of a loose or right-to-left list once', () => {
     expect(markScript('<li dir="rtl">\n<p dir="rtl"><strong>SAY</strong> a</p>\n</li>', { pressed: 0, total: 0 })).toBe(
       '<li dir="rtl" data-cue="SAY" data-state="current">\n<p dir="rtl"><strong>SAY</strong> a</p>\n</li>',

@@ -76,18 +76,6 @@ test.each(['gossip, own', 'own, gossip, own'])('plays the scenarios of every exp
   expect(errors).toEqual([])
 })
 
-test('when an embed script from an earlier release is also loaded, each script plays only its own scenarios', async () => {
-  const legacy = `customElements.get('peerlab-demo') ?? customElements.define('peerlab-demo', class extends HTMLElement {
-    constructor() { super(); this.attachShadow({ mode: 'open' }).innerHTML = '<p>legacy player</p>' }
-  })`
-  const { page } = await open(
-    `<script src="gossip.js"></script>${demo('gossip')}${demo('kademlia')}<script>${legacy}</script>`,
-  )
-  await expectToPlay(page.locator('#gossip'))
-  expect(await page.locator('#gossip').getByText('legacy player').isVisible()).toBe(false)
-  expect(await page.locator('#kademlia').getByText('legacy player').isVisible()).toBe(true)
-})
-
 test('an embedded demo works if its script loads late, and after its element is moved or its seed is changed', async () => {
   const { page, errors } = await open(
     `<body style="display: grid; place-items: center">${script('own')}${demo('gossip')}`,

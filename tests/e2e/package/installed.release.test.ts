@@ -173,13 +173,6 @@ describe('a command that needs optional packages', () => {
     },
     600_000,
   )
-
-  // This comes last, because the tutorial's test expects Slidev to be missing.
-  it("builds an author's deck with Slidev 53.0.0, which earlier releases pinned in their workspaces", async () => {
-    run(folder, 'npm', 'install', '--save-dev', '--save-exact', '@slidev/cli@53.0.0')
-    peerlab(folder, 'module', 'new', 'relays')
-    expect(await exportPdf('relays')).toBeGreaterThan(1)
-  })
 })
 
 // On Windows, pnpm's launcher is a batch file, which `run` can't start.

@@ -17,7 +17,7 @@ import { createTempDir } from '../../support/temp-dir.ts'
 
 const lab = '03-gossip'
 const workspace = inject('starterWorkspace')
-const failing = (rule: string) => ({ passed: ['deliver', 'spread'], failure: { task: 'once', rule } })
+const failing = (rule?: string) => ({ passed: ['deliver', 'spread'], failure: { task: 'once', rule } })
 const echo = failing('gossip/no-echo')
 const twice = failing('gossip/deliver-once')
 const fixed = { passed: ['deliver', 'spread', 'once'], failure: null }
@@ -65,9 +65,9 @@ describe('being stuck', () => {
     expect(groups()).toHaveLength(2)
   })
 
-  test('groups by rule, largest first, with code that doesn’t compile and earlier releases', () => {
-    const { board, send, wait, groups } = open()
-    board.record('old', { from: 'old', lab, passed: ['deliver'] })
+  test('groups by rule, largest first, with code that doesn’t compile and a check without rules', () => {
+    const { send, wait, groups } = open()
+    send('d', failing())
     send('a', failing(compileRule))
     send('b', echo)
     send('c', echo)

@@ -21,7 +21,8 @@ async function arenaRoom(play: ArenaRunner['play'], store = new Store()) {
     labs: [lab, '04-partitions'],
     arena: { labs: [lab], play },
     store: () => store,
-    bundleSent: async () => ({ code: '' }),
+    bundleSent: async (_lab, files) =>
+      Object.values(files).includes('{') ? { problem: 'Unexpected end' } : { code: '' },
   })
   onTestFinished(room.close)
   return {
@@ -59,6 +60,13 @@ test("code shared only for the projector isn't added to the arena, and submissio
   const refused = await room.send({ lab: '04-partitions', files: { 'registers.ts': '' }, plays: true })
   expect(refused.status).toBe(409)
   expect(await refused.text()).toBe("Lab 04-partitions doesn't have an arena.")
+})
+
+test("rejects an entry that doesn't compile", async () => {
+  const room = await arenaRoom(async () => '{}')
+  const refused = await room.send({ files: { 'tit-for-tat.ts': '{' }, plays: true })
+  expect(refused.status).toBe(409)
+  expect(await refused.text()).toContain("Your file doesn't compile: Unexpected end")
 })
 
 test('starts the arena on the first request for standings, and keeps the last standings if a run fails', async () => {

@@ -71,14 +71,23 @@ test('serves a compiled submission without keeping the module in the saved sessi
   })
 })
 
-test('rejects invalid submissions with a reason, including imports of the presenter’s files', async () => {
-  const invalidRequests = [
+test('says why a submission doesn’t compile, including imports of the presenter’s files', async () => {
+  const submissions = [
     [{ files: file('first() { return value }') }, 'gossip.ts:1:23: can\'t import "./helper.ts"'],
     [{ files: { 'gossip.ts': "import '../../../stage/room.ts'" } }, 'may import only'],
     [{ files: { 'gossip.ts': "import 'node:fs'" } }, 'may import only'],
     [{ files: { 'gossip.ts': "import './../escaped.ts'", '../escaped.ts': '' } }, 'may import only'],
     [{ files: { 'gossip.ts': '{'.repeat(40_000) } }, 'brackets'],
     [{ files: { 'gossip.ts': 'class {' } }, 'gossip.ts:1:'],
+  ] as const
+  const responses = await Promise.all(submissions.map(([work]) => postWork(work)))
+  expect(responses.map(({ text }) => JSON.parse(text))).toEqual(
+    submissions.map(([, reason]) => ({ number: 1, problem: expect.stringContaining(reason) })),
+  )
+})
+
+test('rejects an invalid request with a reason', async () => {
+  const invalidRequests = [
     [{ files: { 'other.ts': '' } }, 'missing'],
     [{ files: { 'gossip.ts': ' '.repeat(200_000) } }, 'too long'],
     [{ lab: '../..' }, 'Unknown lab'],

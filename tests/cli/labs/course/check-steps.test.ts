@@ -4,8 +4,6 @@ import { findManifest, readManifests } from '../../../../cli/grading/lab/manifes
 import { checkSteps, checkTaskTexts } from '../../../../cli/labs/course/check-steps.ts'
 import { readLabText } from '../../../../cli/labs/read-lab-text.ts'
 import { answerVersions, checkAnswers } from '../../../../cli/labs/course/answer-versions.ts'
-import { undoSteps } from '../../../../cli/compat/legacy-steps.ts'
-import { derivedFrom } from '../../../../cli/labs/starter/derived-file.ts'
 
 const multiaddr = findManifest('06a-multiaddr')
 const twoTasks = { ...multiaddr, tasks: multiaddr.tasks.slice(0, 2) }
@@ -24,18 +22,6 @@ test.each([
 
 test('reports answers that stop short of the solution', () => {
   expect(checkAnswers(twoTasks)).toContain('differs from solutions/06a-multiaddr/multiaddr.ts')
-})
-
-const undo = (task: string, search: string) =>
-  undoSteps(twoTasks, new Map([['a.ts', derivedFrom('a.ts', 'one(); two(2)')]]), [{ task, undo: [[search, '']] }])
-
-test("an author's steps.ts still yields a version for each task", () => {
-  expect(undo('varint', ' two … )').map((files) => files.get('a.ts').text)).toEqual(['one();', 'one(); two(2)'])
-})
-
-test('reports an outdated step in steps.ts', () => {
-  expect(() => undo('varint', 'three')).toThrow('"three" must occur once, but occurs 0 times')
-  expect(() => undo('varnit', 'two')).toThrow('"varnit" must be one of the tasks')
 })
 
 test("reports a place that the starter doesn't have", () => {

@@ -55,7 +55,7 @@ test('`lab watch` sends the answers to its prompts, and can withdraw them', asyn
 test('code that doesn’t compile reaches the board, which only the presenter can control', async () => {
   const { room, presenter } = await open({ bundleSent: async () => ({ problem: 'a missing brace' }) })
   const post = (path: string, body: object) => fetch(room.url + path, { method: 'POST', body: JSON.stringify(body) })
-  const sent = await post(labWorkPath, { from: 'one', lab, files: { 'gossip.ts': '{' }, allowsErrors: true })
+  const sent = await post(labWorkPath, { from: 'one', lab, files: { 'gossip.ts': '{' } })
   expect(await sent.json()).toEqual({ number: 1, problem: 'a missing brace' })
   const [{ sentCode }] = await presenter.until((boards) => boards.length > 0, labBoardsEntry)
   expect((await post(labBoardPath, { action: 'preview-code', id: sentCode[0].id })).status).toBe(403)

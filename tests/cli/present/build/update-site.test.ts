@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { listFiles, recordFile } from '../../../../cli/present/build/site-record.ts'
 import { updateSite } from '../../../../cli/present/build/update-site.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
@@ -27,7 +27,7 @@ function read(dir: string): Files {
 }
 
 const publish = (files: Files): Promise<readonly string[]> =>
-  updateSite({ siteDir, backupParentDir: join(root, 'backups'), build: async (dir) => write(dir, files) })
+  updateSite({ siteDir, build: async (dir) => write(dir, files) })
 
 test('a rebuild removes outdated generated files and directories, and keeps everything else', async () => {
   await publish({ 'index.html': 'one', 'assets/one.js': '1', 'deck/index.html': 'deck' })
@@ -82,40 +82,15 @@ test('a failed build leaves the old site in place', async () => {
     write(dir, { 'index.html': 'two' })
     throw new Error('broken deck')
   }
-  await expect(updateSite({ siteDir, backupParentDir: root, build })).rejects.toThrow('broken deck')
+  await expect(updateSite({ siteDir, build })).rejects.toThrow('broken deck')
   expect(read(siteDir)).toEqual({ 'index.html': 'one' })
 })
 
-describe("in a site from an earlier release that didn't record its files", () => {
-  const page = (script: string): string =>
-    `<title>Peerlab</title><meta property="slidev:version"><script src="./assets/${script}"></script>`
-  const old = {
-    'index.html': page('index-Ab3dEf_1.js'),
-    'assets/index-Ab3dEf_1.js': 'import("./Demo-9xYz-k2L.js")',
-    'assets/Demo-9xYz-k2L.js': 'demo',
-    'lab-code/removed.json': '{"name":"labs/removed/a.ts"}',
-  }
-  const next = { 'index.html': page('index-Zz3dEf_2.js'), 'assets/index-Zz3dEf_2.js': '', 'lab-code/a.json': '{}' }
-
-  test("a rebuild replaces and backs up the generated files, but keeps the user's files with similar names", async () => {
-    const own = {
-      '404.html': '<h1>Lost?</h1>',
-      'assets/photo-20261130.jpg': 'photo',
-      '2025/index.html': old['index.html'],
-      '2025/assets/index-Ab3dEf_1.js': 'archived',
-    }
-    write(siteDir, { ...old, ...own, [recordFile]: '' })
-    const messages = await publish({ ...next, '404.html': 'ours' })
-    expect(read(siteDir)).toEqual({ ...next, ...own })
-    const backupDir = join(root, 'backups', readdirSync(join(root, 'backups'))[0]!)
-    expect(read(backupDir)).toEqual(old)
-    expect(messages.join('\n')).toContain(backupDir)
-  })
-
-  test('a rebuild refuses to overwrite a home page that the user wrote', async () => {
-    write(siteDir, { ...old, 'slides.html': old['index.html'], 'index.html': '<h1>My Peerlab workshop</h1>' })
-    await expect(publish(next)).rejects.toThrow(`${siteDir}: index.html`)
-  })
+test("if the build record is corrupt, a rebuild takes every file for the user's", async () => {
+  await publish({ 'index.html': 'one' })
+  write(siteDir, { [recordFile]: '' })
+  await expect(publish({ 'index.html': 'two' })).rejects.toThrow(`${siteDir}: index.html`)
+  expect(read(siteDir)).toEqual({ 'index.html': 'one' })
 })
 
 test.each(['', 'mine'])("the user's own .nojekyll doesn't stop a build if it contains %j", async (text) => {

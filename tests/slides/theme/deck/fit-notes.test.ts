@@ -1,23 +1,22 @@
 import { expect, test } from 'vitest'
 import { fitNotes, omitQuestionNotes } from '../../../../slides/theme/deck/fit-notes.ts'
 
-/** A presentation that skips slide 7 and modules 2 and 12, and has 40 slides before this deck. */
+/** A presentation that skips the slide #pull, and modules 2 and 12. */
 const fit = (html: string): string =>
   fitNotes(
     html,
-    (target) =>
-      typeof target === 'string' ? { ttl: 46, 'lazy-push': 59 }[target] : target === 7 ? undefined : target + 40,
+    (id) => ({ ttl: 46, 'lazy-push': 59 })[id],
     (module) => module !== 2 && module !== 12,
   )
 
-test('renumbers slide references to match the presentation', () => {
-  expect(fit('<p>Run slide 9 again, or slides 10, 11 and 12. Slide 3 has 60 peers.</p>')).toBe(
-    '<p>Run slide 49 again, or slides 50, 51 and 52. Slide 43 has 60 peers.</p>',
+test('numbers slide references to match the presentation', () => {
+  expect(fit('<p>Run slide #ttl again, or slides #ttl and #lazy-push.</p>')).toBe(
+    '<p>Run slide 46 again, or slides 46 and 59.</p>',
   )
 })
 
 test.each([
-  ['<p>As on slide 7.</p>', ''],
+  ['<p>As on slide #pull.</p>', ''],
   ['<p>See slides #ttl and #pull. On slide #ttl, 6 peers get it.</p>', '<p>On slide 46, 6 peers get it.</p>'],
   ['<li><strong>SAY</strong> Recall slide #pull. Look.</li>', '<li><strong>SAY</strong> Look.</li>'],
   ['<p>Likely question: "Why?" Answer: see slide #pull. It helps.</p>', ''],
