@@ -5,7 +5,7 @@ export interface OutlineSection {
   readonly anchor: string
   readonly title: string
   readonly words: number
-  /** The numbers of the sections that this one replaces. Earlier releases had one numbered section per slide. */
+  /** The numbers by which reading progress 1 may refer to this section. See `numbered-sections.ts`. */
   readonly replaces: readonly number[]
   /** Other addresses of this section, as `chapter#anchor`: its subheadings, and what it was before a rename or move. */
   readonly aliases?: readonly string[]
@@ -30,7 +30,7 @@ export interface ChapterSummary {
 
 /**
  * Finds where a link to `id#fragment` leads today, which may be another chapter of the same module. The fragment is an
- * anchor, or a section number from an earlier release.
+ * anchor, or a section number from stored reading progress.
  */
 export function findSection(
   chapters: readonly ChapterSummary[],
@@ -52,8 +52,8 @@ export function findSection(
 /**
  * Returns the sections that count as read.
  *
- * @param anchors the sections that the reader has read in this release
- * @param furthestNumber the furthest numbered section that the reader reached in an earlier release
+ * @param anchors the sections that the progress lists by anchor
+ * @param furthestNumber the furthest numbered section that the reader has reached
  */
 export function sectionsRead(outline: Outline, anchors: readonly string[] = [], furthestNumber = 0): Outline {
   const lastNumber = Math.max(1, ...outline.flatMap(({ replaces }) => replaces))

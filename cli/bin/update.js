@@ -200,8 +200,8 @@ function inspectChanges(versions, wasKilled) {
 }
 
 /**
- * Earlier versions of this script let Git write in place, and a power failure can also cut a file short. But so can a
- * student, who usually deletes whole lines.
+ * An interrupted write or a power failure can cut a file short. But so can a student, who usually deletes whole
+ * lines.
  */
 function isHalfWritten(path, wasInterrupted) {
   if (!statOf(incoming(path))?.isFile()) return false

@@ -1,6 +1,6 @@
 import { join, sep } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { keepLegacyExams } from '../compat/legacy-exams.ts'
+import { keepUnfrozenExams } from '../migrations/unfrozen-exams.ts'
 import { formatNames } from '../shared/format-names.ts'
 import type { ClassSettings } from './grades/class-settings.ts'
 import type { RetimedLab } from './history/edit-times.ts'
@@ -53,7 +53,7 @@ export function writeOutputs(
   exportGrades(stored, report, unedited)
   const platform = new PlatformExport(previous, { replaceLabs, unedited, zone: stored.settings.timeZone })
   const final = finalGrades(stored, report, platform)
-  const legacyNotes = keepLegacyExams(out)
+  const examNotes = keepUnfrozenExams(out)
   const directory = new OwnedFiles(out, history.fileHashes)
   const files = new Map([...renderReports(out, stored, final), ...platform.files])
   const inputs = [...files.keys()].filter((path) => directory.isForeign(path) && mayBeInput(path, stored.settings))
@@ -88,7 +88,7 @@ export function writeOutputs(
   const { emptyFiles } = platform
   const emptyNotes = emptyFiles.length === 0 ? [] : [`Nothing to import in ${formatNames(emptyFiles, Infinity)}.`]
   const platformNotes = [...columnNotes, ...platform.notes, ...emptyNotes]
-  const notes = [...changes, ...platformNotes, ...legacyNotes, ...inputNotes, ...directory.notes]
+  const notes = [...changes, ...platformNotes, ...examNotes, ...inputNotes, ...directory.notes]
   const isUnchanged = isDeepStrictEqual(directory.hashes, history.fileHashes)
   return { ...final, notes, isUnchanged, hasImportFiles: platform.files.size > 0 }
 }
@@ -110,7 +110,7 @@ export function listUploaded(term: StoredTerm): string[] {
 
 /**
  * Every run reads the class file's inputs again, so we can't move one to the backups. We compare only the end of the
- * path, because the class's directory may have moved. Earlier releases didn't store the paths.
+ * path, because the class's directory may have moved. The paths are optional in class state 3.
  */
 function mayBeInput(path: string, { inputs }: ClassSettings): boolean {
   return path.endsWith('.csv') && (inputs?.some((input) => input.endsWith(join(sep, path))) ?? true)

@@ -25,7 +25,7 @@ export function messageWithout(
   return details === undefined ? message : printable(formatExplanation(details.explanation, omitted))
 }
 
-/** Returns the details of a task in a class's stored report. Earlier releases stored only the message. */
+/** Returns the details of a task in a class's stored report. The class state may have only the message. */
 export function readStoredDetails({ message = '', details }: TaskFailureText): FailureDetails {
   if (details !== undefined) return details
   const [, property] = /^property +(.+)/.exec(message) ?? []

@@ -48,7 +48,7 @@ export function linkEngine(root: string): void {
   }
 }
 
-/** Whether this is an earlier release's shim that lacks an entry point. A real engine package is never replaced. */
+/** Whether this is our shim, and an update has since added an entry point. A real engine package is never replaced. */
 function isOutdatedShim(folder: string, exports: EngineManifest['exports']): boolean {
   if (!existsSync(join(folder, 'package.json'))) return true // an earlier run was interrupted
   const { license, exports: linked } = readManifest(folder)

@@ -4,7 +4,7 @@ import type { Manifest } from './manifest.ts'
 import { selectText, type Environment } from './text/environment.ts'
 import type { Hint } from './text/hint.ts'
 import { within } from './text/lab-text-error.ts'
-import { parseLegacyLab } from './text/legacy-format.ts'
+import { parseReadmeTasks } from './text/readme-tasks.ts'
 import { parseReadme, type ReadmeSection, type SectionRole, type LabSource } from './text/readme.ts'
 import { headingAnchor, linkedAnchors } from './text/sections.ts'
 import { parseTasks, type TaskSource, hasHintSections } from './text/task-file.ts'
@@ -43,7 +43,7 @@ type Lab = Pick<Manifest, 'id' | 'tasks'>
 export function parseLab({ readme, tasks }: LabDocuments, lab: Lab, environment: Environment): LabSource {
   const readmePath = `labs/${lab.id}/README.md`
   if (tasks === undefined || (lab.tasks.some(({ hints }) => hints) && !hasHintSections(tasks)))
-    return within(readmePath, () => parseLegacyLab(selectText(readme, environment), lab.tasks))
+    return within(readmePath, () => parseReadmeTasks(selectText(readme, environment), lab.tasks))
   return {
     sections: within(readmePath, () => parseReadme(selectText(readme, environment))),
     tasks: within(`labs/${lab.id}/tasks.md`, () => parseEveryTask(selectText(tasks, environment), lab)),

@@ -7,7 +7,7 @@ import type { Program } from './program.ts'
 export interface Passes {
   /** The tasks that passed their last check. They decide where a student can go, even if the code has changed since. */
   readonly passed: readonly string[]
-  /** The {@link digestOf} the code that passed each task. Earlier releases stored none. */
+  /** The {@link digestOf} the code that passed each task. Optional in lab progress. */
   readonly digests?: { readonly [task: string]: string } | undefined
 }
 

@@ -103,7 +103,7 @@ export function fromLink(link: string): RunSpec {
 
 /**
  * Parses a `peerlab:` link or a playground URL, even if an email or chat client has mangled it. Also accepts `&`, which
- * older links use as a separator. Links are untrusted input, so this throws a descriptive error for an invalid one.
+ * a stored link may use as a separator. Links are untrusted input, so this throws a descriptive error for an invalid one.
  */
 export function readLink(link: string): RunLink {
   const normalized = normalizeLink(link)

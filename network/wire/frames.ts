@@ -41,7 +41,7 @@ export type Dial = (handler: LinkHandler) => Link
 
 const hex = shapeOf<string>('64 hex digits', (value) => typeof value === 'string' && /^[\da-f]{64}$/.test(value))
 const message = shapeOf<Message>('a map with a text "type"', record({ type: text(Infinity) }))
-/** Older switches don't send it. */
+/** Optional in wire protocol 1. */
 const optionalHeight = shapeOf<number | undefined>('a height', (value) => value === undefined || whole()(value))
 const optionalFlag = shapeOf<boolean | undefined>(
   'a boolean',

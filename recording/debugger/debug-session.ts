@@ -32,7 +32,7 @@ export interface StepDetail {
   readonly throwSite: SourceLine | undefined
 }
 
-/** The debugger position that a failure link specifies. Older links only specify a time. */
+/** The debugger position that a failure link specifies. A link may specify only a time. */
 export interface StartHint {
   readonly time?: number | undefined
   readonly node?: number | undefined

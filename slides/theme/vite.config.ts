@@ -23,9 +23,7 @@ export default {
     components: {
       dirs: [join(slidev, 'builtin'), ...sharedComponentDirs.map((dir) => join(slides, '..', dir))],
       // Slidev would also turn each script and README into a tag, such as `<Strings>`. Parentheses are special in a glob.
-      globsExclude: ['ui/**/*.ts', 'ui/**/*.md'].map((glob) =>
-        join(join(slides, '..').replace(/[()]/g, '[$&]'), glob),
-      ),
+      globsExclude: ['ui/**/*.ts', 'ui/**/*.md'].map((glob) => join(join(slides, '..').replace(/[()]/g, '[$&]'), glob)),
       // Otherwise, an unknown `<Citation>` would be taken for the icon `ci:tation`, and fail the whole course's build.
       resolvers: [iconsResolver({ prefix: '', strict: true })],
     },

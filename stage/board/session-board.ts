@@ -180,7 +180,7 @@ export class SessionBoard {
     return Array.from(passedTable(this.#store, lab).keys(), (key) => this.#findPerson(lab, key))
   }
 
-  /** A computer that an earlier release saved has only its passing tasks, and is offline until it reports again. */
+  /** A saved session may have only a computer's passing tasks. That computer is offline until it reports again. */
   #findPerson(lab: string, key: string): Person {
     const nowMs = Date.now()
     const effort = effortTable(this.#store, lab).get(key) ?? newEffort(passedTable(this.#store, lab).get(key) ?? [], 0)

@@ -7,7 +7,7 @@ import type { helpRowSchema, sentRowSchema } from './row-schemas.ts'
 export type HelpRow = v.InferOutput<typeof helpRowSchema>
 export type SentRow = v.InferOutput<typeof sentRowSchema>
 
-/** The tasks that passed each computer's last check. Earlier releases saved only this table. */
+/** The tasks that passed each computer's last check. A saved session may have only this table. */
 export const passedTable = (store: Store, lab: string): Map<string, readonly string[]> => store.table(`passed ${lab}`)
 export const effortTable = (store: Store, lab: string): Map<string, Effort> => store.table(`effort ${lab}`)
 /** What each rule requires, by rule ID. Only a run reveals that text, so we save it for the report. */

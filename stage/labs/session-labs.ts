@@ -163,8 +163,8 @@ export class SessionLabs {
 
   /**
    * We promise that progress is anonymous, but submissions include a name. Storing progress and submissions under
-   * different hashes of the computer's ID keeps them unlinkable in the saved session. Earlier releases stored both
-   * under the ID itself.
+   * different hashes of the computer's ID keeps them unlinkable in the saved session. A saved session may also
+   * have both under the ID itself.
    */
   #keyOf(purpose: 'progress' | 'files', from: string): string {
     return this.#computers.has(from) ? from : hash('sha256', `${purpose} ${from}`, 'base64url')

@@ -94,7 +94,7 @@ export function withCorrectAnswer<Q extends QuestionKind>(question: Q, answer: n
 export function formatAnswer(question: QuestionKind, answer: number | string): string {
   switch (question.kind) {
     case 'choice':
-      // In a session from an earlier release, an author may have removed an option after people voted for it.
+      // A saved session may have votes for an option that the author has since removed.
       return question.options[Number(answer)] ?? letterOf(Number(answer))
     case 'number':
       return numberText(Number(answer), question.unit)
@@ -103,7 +103,7 @@ export function formatAnswer(question: QuestionKind, answer: number | string): s
   }
 }
 
-/** Converts a question from earlier releases, which had an optional `typed` instead of `kind`. Other values pass through. */
+/** Converts a saved session's question that has an optional `typed` instead of `kind`. Other values pass through. */
 export function upgradeQuestion<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null || 'kind' in value) return value
   const { typed, options, ...rest } = value as { readonly typed?: unknown; readonly options?: unknown }

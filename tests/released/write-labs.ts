@@ -14,7 +14,7 @@ import { projectRoot } from '../../cli/shared/project.ts'
 import { starterDigest } from '../../course/labs/released-starters.ts'
 
 const digestsFile = join(projectRoot, 'course/labs/released-starters.json')
-const shapesFile = join(projectRoot, 'cli/compat/released-shapes.json')
+const shapesFile = join(projectRoot, 'cli/migrations/released-shapes.json')
 const digests = JSON.parse(readFileSync(digestsFile, 'utf8')) as Record<string, string[]>
 const shapes = JSON.parse(readFileSync(shapesFile, 'utf8')) as Record<string, ProvidedTexts>
 

@@ -1,4 +1,4 @@
-/** Maps the numbered sections of earlier releases to a chapter's sections, for old links and stored progress. */
+/** Reading progress 1 counts one numbered section per slide. This maps those numbers to a chapter's sections. */
 
 /** How many numbered sections each module had. These are historical, so they don't change when a deck does. */
 const counts: { readonly [module: string]: number } = {

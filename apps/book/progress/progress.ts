@@ -4,12 +4,9 @@ import { sectionsRead, type ChapterSummary } from '../outline.ts'
 
 /** A reader's progress through the book. Every field is part of the stored format. */
 export interface Progress {
-  /** The section that the reader visited last. Earlier releases identify it by `number` alone. */
+  /** The section that the reader visited last. Reading progress 1 may identify it by `number` alone. */
   readonly at?: { readonly module: string; readonly number: number; readonly title: string; readonly anchor?: string }
-  /**
-   * When the reader last visited a section, in milliseconds since the epoch. Progress from older releases has no
-   * timestamp.
-   */
+  /** When the reader last visited a section, in milliseconds since the epoch. Optional in reading progress 1. */
   readonly visitedAt?: number
   /** The furthest numbered section that the reader reached in each module. See `sectionsRead` in outline.ts. */
   readonly read: { readonly [module: string]: number }
@@ -64,7 +61,7 @@ export function reveal(prediction: string): void {
   if (!isRevealed(prediction)) saveProgress({ revealed: [prediction] })
 }
 
-/** Counts the sections of a chapter that the reader has read, in this release or an earlier one. */
+/** Counts the sections of a chapter that the reader has read, whether they're stored by anchor or by number. */
 export function countRead({ id, module, outline }: ChapterSummary): number {
   const { read, sections = [] } = progress.now
   const anchors = outline

@@ -66,7 +66,7 @@ function keepReplaced(result: Work, previous: Work, starter: Files, hasConflict:
 
 /** Adds work that the browser stored without a workspace. It only ever replaces starter code. */
 export function mergeStandalone(work: Work, standalone: Work, starter: Files): Work {
-  // Either side may have an earlier release's starter, which isn't an edit.
+  // Either side may have an outdated starter, which isn't an edit.
   const baseFiles = { ...starter, ...releasedStarters(work.files) }
   const edits = changedFiles({ ...starter, ...releasedStarters(standalone.files) }, standalone.files)
   const ours = { ...standalone, files: { ...baseFiles, ...edits } }

@@ -35,13 +35,13 @@ export interface ClassSettings {
   readonly hasTermGrade?: boolean
   /** The path of the class file, if there is one. */
   readonly classFile?: string
-  /** The paths of the CSV files that every run reads. Absent in earlier releases. */
+  /** The paths of the CSV files that every run reads. Optional in class state 3. */
   readonly inputs?: readonly string[]
   /** The class file's drops, late days, and letters. Absent if it has none. */
   readonly rules?: TermRules | undefined
   /** The names of all submissions, across every shard. */
   readonly submissions: readonly string[]
-  /** The IDs of each submission's students. Absent without a roster, and in earlier releases. */
+  /** The IDs of each submission's students. Absent without a roster, and optional in class state 3. */
   readonly owners?: readonly (readonly [submission: string, ids: readonly string[]])[]
   /**
    * Set if the roster is a gradebook export that the platform can import again with our grades filled in. The class's
@@ -50,7 +50,7 @@ export interface ClassSettings {
   readonly sheet?: ImportSheet
   /** The platform's columns that have appeared while one that our import creates has been missing. */
   readonly newColumns?: readonly string[] | undefined
-  /** Unmatched submissions, with the IDs of the students that each might belong to. Absent in earlier releases. */
+  /** Unmatched submissions, with the IDs of the students that each might belong to. Optional in class state 3. */
   readonly unsure?: readonly (readonly [submission: string, ids: readonly string[]])[]
   /** Whether the instructor used --anyway, which treats ambiguous work as not submitted. */
   readonly anyway?: boolean
@@ -63,15 +63,15 @@ export interface ClassSettings {
   readonly returns?: readonly (readonly [submission: string, to: string])[]
   /** The command-line options, which we reuse if a later run omits them. */
   readonly savedOptions?: Partial<SavedOptions>
-  /** Set if flags gave the deadlines, and 23:59 was read as the end of that day. Absent in earlier releases. */
+  /** Set if flags gave the deadlines, and 23:59 was read as the end of that day. Optional in class state 3. */
   readonly includesLastMinute?: true
-  /** A summary of the submissions that were found, as sentences. Absent in earlier releases. */
+  /** A summary of the submissions that were found, as sentences. Optional in class state 3. */
   readonly summary?: readonly string[]
   /** The doubts that only reading the downloads can show. Absent if there are none. */
   readonly doubts?: readonly Doubt[]
-  /** Whether the run was meant to prepare oral exams. Absent in earlier releases. */
+  /** Whether the run was meant to prepare oral exams. Optional in class state 3. */
   readonly oralExams?: boolean
-  /** The revisions of the labs that this class was given. Absent in earlier releases. */
+  /** The revisions of the labs that this class was given. Optional in class state 3. */
   readonly revisions?: Revisions
   /** The shard, such as `2/5`, or `1/1` for an unsharded class. */
   readonly shard: string

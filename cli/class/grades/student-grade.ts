@@ -12,7 +12,7 @@ export interface ManualGrade {
   readonly lab: string
   /** Late penalties don't apply to these points. */
   readonly points: number
-  /** The maximum when the grade was given. Earlier releases didn't store it. Default: the current one. */
+  /** The maximum when the grade was given. Class state 1 may lack it. Default: the current one. */
   readonly outOf?: number | undefined
   readonly why: string
   /** When the grade was set, as ISO 8601 in UTC. */
@@ -24,7 +24,7 @@ export function onScale({ outOf, ...grade }: ManualGrade, max: number): ManualGr
   return outOf ? { ...grade, points: Number(((grade.points * max) / outOf).toPrecision(12)) } : grade
 }
 
-/** An earlier release kept a manual grade's points when its assignment's maximum fell below them. */
+/** In class state 1, a manual grade may have kept its points when its assignment's maximum fell below them. */
 export function hasLostScale({ points, outOf = Infinity }: ManualGrade): boolean {
   return points > outOf
 }

@@ -137,7 +137,7 @@ function isMarkedLate(work: LabSubmission): boolean {
   return isFlaggedLate(uploadName(work)) || hasLateStatus(work)
 }
 
-/** The latest worksheet decides, because an extension removes the note, and earlier releases didn't store it. */
+/** The latest worksheet decides, because an extension removes the note, and class state 3 may lack it. */
 function hasLateStatus(work: LabSubmission): boolean {
   const time = timeOf(work)
   return (work.shownTime?.at === time.at ? work.shownTime : time).isFlaggedLate === true

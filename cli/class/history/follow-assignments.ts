@@ -117,7 +117,7 @@ function listKnownAssignments(earlier: StoredTerm | undefined, out: string): Kno
   }))
 }
 
-/** Earlier releases forgot a removed assignment but kept its sheets and manual grades. Sheets can also be copied in. */
+/** The class state may have an assignment's sheets and manual grades without the assignment. Sheets can be copied in too. */
 function findLeftovers(stored: readonly RemovedAssignment[], gradeKeys: string[], out: string): RemovedAssignment[] {
   const used = [...readManifests().map(({ id }) => id), ...stored.map(({ gradesKey }) => gradesKey)]
   const names = gradeKeys.filter((key) => !used.includes(key))

@@ -9,7 +9,7 @@ export interface ClassHistory {
   readonly students: readonly (readonly [id: string, history: StudentHistory])[]
   /** Those who match no row of the current roster. We restore their records if they come back. */
   readonly formerStudents: readonly StudentRecord[]
-  /** Latest first. Absent in earlier releases. */
+  /** Latest first. Optional in class state 3. */
   readonly removedAssignments?: readonly RemovedAssignment[]
   /** Each scale that we've uploaded letters with. */
   readonly letterScales?: readonly (readonly LetterGrade[])[]
@@ -24,11 +24,11 @@ export interface StudentHistory {
   readonly score: number | null
   /** Not rounded, so that they can be converted to a new scale. */
   readonly labScores: { readonly [lab: string]: number | null }
-  /** What each of those scores is out of. Earlier releases' labs have none. */
+  /** What each of those scores is out of. In class state 3, a lab may have none. */
   readonly maxima?: { readonly [lab: string]: number }
   /** The previous scores of the grades that went down, for the review list. */
   readonly loweredFrom?: { readonly [lab: string]: PastScore }
-  /** When each manual grade was set or removed, in ISO 8601. Absent in earlier releases. */
+  /** When each manual grade was set or removed, in ISO 8601. Optional in class state 3. */
   readonly manualEdits?: { readonly [lab: string]: readonly string[] } | undefined
   /** The late days in the latest gradebook. Absent if the student spent none. */
   readonly lateDays?: { readonly [lab: string]: number }
@@ -58,7 +58,7 @@ export interface ExportedGrades {
   readonly values: readonly string[]
   /** Set if the last run had no grade for the cell. */
   readonly isWithheld?: true
-  /** Only a worksheet's cell has this. Absent in earlier releases. */
+  /** Only a worksheet's cell has this. Optional in class state 3. */
   readonly offered?: OfferedRows
 }
 

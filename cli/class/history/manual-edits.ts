@@ -42,7 +42,7 @@ export function setGradeCommand(
   return `npx peerlab class set ${quoteStudentId(student)} ${formatArgument(lab)} ${points} --out ${formatArgument(folder)}`
 }
 
-/** Includes the time of the current grade, which is all that earlier releases stored. */
+/** Includes the time of the current grade, because class state 3 may lack the list of edits. */
 export function listEdits(lab: string, grade: ManualGrade | undefined, history: StudentHistory | undefined): string[] {
   return [...(new Map(Object.entries(history?.manualEdits ?? {})).get(lab) ?? []), ...(grade ? [grade.at] : [])]
 }

@@ -63,7 +63,7 @@ function isCorrectedById(record: LabSubmission, shown: LabSubmission, inputs: Ma
   return record.platformId !== undefined && correctsTime(record, shown, inputs)
 }
 
-/** A download may have been renamed since the last run, and early releases didn't record every upload's download. */
+/** A download may have been renamed since the last run, and class state 1 may lack an upload's download. */
 function mayHaveMoved(record: LabSubmission, { listed }: MatchInputs): boolean {
   if (record.download === undefined) return true
   return !record.isArchived && !listed.some((shown) => isInPlace(record, shown))

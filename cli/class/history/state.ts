@@ -1,9 +1,9 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { upgradeVersion2, type OldClass } from '../../compat/upgrade-class.ts'
-import { withLastMinutes } from '../../compat/last-minute.ts'
-import { oldTables, readOldClass } from '../../compat/read-old-class.ts'
+import { upgradeVersion2, type OldClass } from '../../migrations/class-state-2.ts'
+import { withLastMinutes } from '../../migrations/last-minute.ts'
+import { oldTables, readOldClass } from '../../migrations/class-state-1.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { UsageError } from '../../shared/failure.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
@@ -91,7 +91,7 @@ interface OpenOptions {
   readonly create?: boolean
   /** The results directory that the stored paths are relative to. Default: the database's own. */
   readonly directory?: string
-  /** Receives the path of the copy that we make before we convert an earlier release's database. */
+  /** Receives the path of the copy that we make before we convert a database from class state 1 or 2. */
   readonly onBackup?: ((path: string) => void) | undefined
 }
 
@@ -101,7 +101,7 @@ export class ClassState {
   readonly #path: string
   readonly #directory: string
   readonly #onBackup: OpenOptions['onBackup']
-  /** An earlier release's class. Reading leaves its database as it is, and the first write converts it. */
+  /** A class in class state 1 or 2. Reading leaves its database as it is, and the first write converts it. */
   #old: OldClass | undefined
   /** We track this ourselves, because the database's `isOpen` property requires Node 22.15. */
   #isOpen = true
@@ -265,7 +265,7 @@ export class ClassState {
     }
     if (this.#old === undefined) return
     this.#old = undefined
-    // The free pages still have what the earlier release deleted, including its absolute paths.
+    // The free pages still have the old format's deleted rows, including their absolute paths.
     this.#database.exec('VACUUM')
   }
 }

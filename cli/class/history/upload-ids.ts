@@ -5,7 +5,7 @@ import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts
 import { formerTimes, mayBeSameUpload, timeOf } from '../submissions/upload.ts'
 import { formatExactTime } from '../term/format-time.ts'
 
-/** An upload from an earlier release has no receipt yet, so this returns the ID that the next run will store. */
+/** In class state 3, an upload may have no receipt yet. This then returns the ID that the next run will store. */
 export function uploadId(upload: LabSubmission): string {
   return upload.receipt?.id ?? shortHash(`${legacyId(upload)} ${uploadName(upload)}`)
 }
@@ -52,7 +52,7 @@ export function setTimeOption(upload: LabSubmission, at?: number, timeZone?: str
   return `--set-time ${uploadId(upload)}=${at === undefined ? 'TIME' : formatExactTime(at, timeZone).replace(' ', 'T')}`
 }
 
-/** The ID that release 11 printed, which changes with the upload's time. */
+/** The ID that identifies an upload in class state 3 until it has a receipt. It changes with the upload's time. */
 function legacyId(upload: LabSubmission, time = upload.firstSubmitted): string {
   const owner = upload.owners?.[0]?.id ?? uploadName(upload)
   return shortHash(JSON.stringify([owner, upload.lab, labCodeHasher()(upload), time?.at]))

@@ -24,7 +24,7 @@ interface Version {
   readonly lab: string
   readonly grade: ManualGrade | undefined
   readonly edits: ReadonlySet<string>
-  /** Whether an earlier release set the grade. Those releases left no trace when they removed one. */
+  /** Whether the class state has the grade without its list of edits. Removing such a grade left no trace. */
   readonly isUntracked: boolean
 }
 

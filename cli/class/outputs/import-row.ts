@@ -69,7 +69,7 @@ export function omitsComments(rows: readonly RowPlan[]): boolean {
   return needed.some(({ hasComment }) => hasComment) && !needed.some(({ changesRemark }) => changesRemark)
 }
 
-/** Earlier releases only recorded grades. Returns those that we wrote after the one that the cell shows. */
+/** Class state 3 may have only the exported grades. Returns those that we wrote after the one that the cell shows. */
 function listPending(cell: GradeCell, record: ExportRecord | undefined): readonly string[] {
   const grades = stillPossible(cell, valuesFor(cell.target, record?.exported ?? []))
   return cell.meaning === 'ours' ? grades.slice(1) : grades

@@ -11,7 +11,7 @@ import { activeAssignments, scoredAssignments, type LabAssignment } from '../ter
 import { formatDeadline } from '../term/format-time.ts'
 import { findRenames, type Change, type ClassPair } from './class-pair.ts'
 
-/** The first releases stored that a key or a roster was used, but not its path. */
+/** Class state 1 may say that a key or a roster was used, but not its path. */
 const unknownValue = ''
 
 export function compareSettings(classes: ClassPair): Change[] {

@@ -15,7 +15,7 @@ export interface ImportSheet {
   readonly marks: readonly GradeColumn[]
   /** The header of the feedback column, if the platform has one. */
   readonly comments?: string
-  /** Each student's existing values in the grade columns, followed by their feedback. Absent in earlier releases. */
+  /** Each student's existing values in the grade columns, followed by their feedback. Optional in class state 3. */
   readonly entries?: readonly (readonly [id: string, cells: readonly string[]])[]
   /** Set if the assignment is graded on a scale, in which case the platform would ignore points. */
   readonly usesScale?: true

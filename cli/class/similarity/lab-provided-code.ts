@@ -6,7 +6,7 @@ import { compiledStarter, languagesOf } from '../../grading/languages/index.ts'
 import { answerVersions } from '../../labs/course/answer-versions.ts'
 import { readLabText } from '../../labs/read-lab-text.ts'
 import { codeShape, KnownCode, type ProvidedCode } from './provided-code.ts'
-import releasedShapes from '../../compat/released-shapes.json' with { type: 'json' }
+import releasedShapes from '../../migrations/released-shapes.json' with { type: 'json' }
 
 export type ProvidedTexts = Record<keyof ProvidedCode, string[]>
 

@@ -24,7 +24,7 @@ export interface Receipt {
   readonly id: string
   /** The time of that run, in ms since 1970. */
   readonly readAt: number
-  /** The ID that release 11 would have printed. */
+  /** The ID that the upload would have without a receipt, which an instructor's saved commands may use. */
   readonly legacyId: string
 }
 
@@ -48,18 +48,18 @@ export interface LabSubmission {
   readonly trouble?: string
   /**
    * Set if we found no work: the lab file is missing (`absent`), contains only starter code (`untouched`), or needs the
-   * instructor's attention (`unclear`). Earlier releases didn't set it for work that exceeds a limit.
+   * instructor's attention (`unclear`). Class state 3 may lack it for work that exceeds a limit.
    */
   readonly missing?: 'absent' | 'untouched' | 'unclear'
   /** Notes about choices that might surprise the student, without final periods. */
   readonly remarks?: readonly string[]
-  /** Describes the possible work that didn't run, without final periods. Absent in earlier releases. */
+  /** Describes the possible work that didn't run, without final periods. Optional in class state 3. */
   readonly skipped?: readonly string[]
   /** Why the candidates couldn't be compared. If it's set, `files` is provisional and must not be graded. */
   readonly undecided?: string
   /** The {@link contentHash} of each candidate that wasn't chosen. */
   readonly alternatives?: readonly string[]
-  /** Those of them that are other edited files. Each has its path in the submission. Absent in earlier releases. */
+  /** Those of them that are other edited files. Each has its path in the submission. Optional in class state 3. */
   readonly passedOver?: readonly { readonly path: string; readonly hash: string }[]
   /** The tasks that each tested candidate passed, by grading digest, so that the next run doesn't repeat the tests. */
   readonly publicResults?: readonly (readonly [digest: string, tasks: readonly string[]])[]

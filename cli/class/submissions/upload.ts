@@ -24,7 +24,7 @@ export function mayBeSameUpload(stored: LabSubmission, shown: LabSubmission): bo
 function mayHaveSameId(stored: LabSubmission, shown: LabSubmission): boolean {
   if (shown.platformId === undefined) return true
   if (stored.platformId !== undefined) return stored.platformId === shown.platformId
-  // Earlier releases stored the ID only as part of this path.
+  // The class state may have the ID only as part of this path.
   return stored.returnTo === undefined || stored.returnTo === shown.returnTo
 }
 
@@ -32,7 +32,7 @@ export function isCopy(stored: LabSubmission, shown: LabSubmission): boolean {
   return mayBeSameUpload(stored, shown) && haveSameTime(stored, shown)
 }
 
-/** Early releases didn't store a time for every upload. */
+/** An upload from class state 1 may have no time. */
 export function timeOf({ firstSubmitted = unknownTime }: LabSubmission): SubmissionTime {
   return firstSubmitted
 }

@@ -36,7 +36,7 @@ export function listVersions(arranged: readonly LabSubmission[]): LabSubmission[
 export function reasonToKeep(earlier: LabSubmission, later: LabSubmission): KeepReason | undefined {
   if (earlier.trouble !== undefined || contentHash(earlier) === contentHash(later)) return undefined
   if (earlier.undecided !== undefined && later.trouble === undefined) return undefined
-  // Early releases stored unmodified starter code as if it were the student's work.
+  // Class state 1 may have unmodified starter code, stored as if it were the student's work.
   const isStarter = ({ text }: SubmittedFile): boolean => isStarterText(text, findManifest(earlier.lab))
   if (later.missing === 'untouched' && earlier.files.every(isStarter)) return undefined
   if (later.state === 'untimed') return 'untimed'

@@ -26,7 +26,7 @@ export interface LabAssignment extends AssignmentBase {
   readonly missingRows?: readonly Student[]
   /** Set if --labs leaves it out. We keep it so that it has its own deadline again if it returns. */
   readonly isOmitted?: boolean
-  /** Whether the last run read a download of its own. Absent in earlier releases. */
+  /** Whether the last run read a download of its own. Optional in class state 3. */
   readonly hasDownload?: boolean
   /** Absent if its rosters agree. */
   readonly disputedExtensions?: readonly DisputedExtension[]

@@ -53,7 +53,7 @@ export function chooseColumns<Term extends StoredTerm>(
   }
 }
 
-/** Like {@link chooseColumns} for a stored class, which only lacks its columns if an earlier release graded it last. */
+/** Like {@link chooseColumns} for a stored class, whose columns are optional in class state 3. */
 export function withStoredColumns(term: StoredTerm): ReturnType<typeof chooseColumns<StoredTerm>> {
   const hasColumns = listOwners(term).every(({ sheet }) => sheet.targets !== undefined)
   return hasColumns ? { term, question: undefined, remarks: [] } : chooseColumns(term)

@@ -143,7 +143,7 @@ export class ColumnChooser {
 
   #listChosenByOthers({ grades }: Owner): string[] {
     const chosen = this.#owners.flatMap(({ sheet }) => sheet.chosen ?? [])
-    // Earlier releases stored the columns of renamed assignments as choices too.
+    // In class state 3, the choices may include the columns of renamed assignments.
     return chosen.flatMap(([grade, header]) => (grades.includes(grade) || grade === formerGradeName ? [] : header))
   }
 

@@ -1,6 +1,6 @@
 import { sum } from '@peerlab/engine/measures'
 import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
-import { withoutHiddenOutput } from '../../compat/hidden-output.ts'
+import { withoutHiddenOutput } from '../../migrations/hidden-output.ts'
 import type { LabReport } from '../../grading/report.ts'
 import { computeGrades, type ClassGrades, type GradeInputs } from '../grades/compute-grades.ts'
 import { listUnidentified } from '../grades/pending-grades.ts'

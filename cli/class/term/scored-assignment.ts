@@ -32,9 +32,9 @@ export interface ScoredAssignment extends AssignmentBase {
   readonly max: number
   /** Null until one of the files exists. */
   readonly scores: readonly Score[] | null
-  /** The files that were read or, until one exists, all that the class file lists. Absent in earlier releases. */
+  /** The files that were read or, until one exists, all that the class file lists. Optional in class state 3. */
   readonly source?: string | readonly string[]
-  /** Those of the files that had answers or grades. Absent in earlier releases. */
+  /** Those of the files that had answers or grades. Optional in class state 3. */
   readonly filledSources?: readonly string[]
   /** Rows that disagree with each other or with a student's sheet. These students have no score. */
   readonly conflicts?: readonly RowConflict[]
@@ -82,7 +82,7 @@ export interface Score {
   readonly isAbsent?: boolean
   /** Without final periods. */
   readonly remarks?: readonly string[]
-  /** How an exam's score came about. Absent in earlier releases. */
+  /** How an exam's score came about. Optional in class state 3. */
   readonly breakdown?: ExamScore
 }
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { extname, resolve } from 'node:path'
 import { withoutOptional, type Manifest } from '../../../course/labs/manifest.ts'
 import { describeModule } from '../../../course/modules/find-modules.ts'
-import { formerLabNumbers, formerModuleNames } from '../../compat/module-names.ts'
+import { formerLabNumbers, formerModuleNames } from '../../migrations/former-names.ts'
 import { courseContents } from '../../shared/course-contents.ts'
 import { withoutNumber } from '../../shared/suggest.ts'
 

@@ -15,7 +15,7 @@ export function revisionsOf(terms?: { readonly revisions?: Revisions }): Revisio
 }
 
 function findStoredRevision(lab: string, stored: Revisions = {}): number {
-  // Release 3a8eec4 introduced revision 2 of both labs, but stored only the revision of 16g-on-call.
+  // Both labs got revision 2 together, and class state 1 may have only that of 16g-on-call.
   const implied = lab === '17-full-node' ? stored['16g-on-call'] : undefined
   // Otherwise, a class that doesn't list a lab was graded before that lab had a second revision.
   return stored[lab] ?? implied ?? 1

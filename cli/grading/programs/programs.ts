@@ -41,7 +41,7 @@ export function engineFile(specifier: string): string {
 /** Lists the build inputs, relative to the project root. */
 export function programSources(): readonly string[] {
   const contracts = labsWithContract().map((lab) => `labs/${lab}/contract`)
-  const moduleNames = ['course/modules/find-modules.ts', 'cli/compat/module-names.ts']
+  const moduleNames = ['course/modules/find-modules.ts', 'cli/migrations/former-names.ts']
   return [...directoriesFor('grades'), ...moduleNames, 'cli/simulate/arena', 'package-lock.json', ...contracts]
 }
 

@@ -55,7 +55,7 @@ const hiddenByTool =
   /^\.(?:git|vs|idea|peerlab|vitest|devcontainer|classroom|ci$|cache|cargo|env|pnpm|yarn|editorconfig|.*(?:rc|ignore|version)\b)/
 /**
  * The directories next to `labs` in a copy of the course or of a module. Several contain reference solutions, and
- * earlier releases had `bench`.
+ * a stored upload may have `bench`.
  */
 const courseFolders = new Set([...topDirectories.filter((name) => name !== 'labs'), 'bench'])
 

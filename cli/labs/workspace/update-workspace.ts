@@ -4,7 +4,7 @@ import { includesMessageBoard, messageBoard } from '../../../course/labs/message
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import type { Output } from '../../shared/output.ts'
-import { releasedHistory } from '../../compat/released-history.ts'
+import { releasedHistory } from '../../migrations/released-history.ts'
 import { messageBoardFiles } from './message-board-files.ts'
 import {
   applySync,

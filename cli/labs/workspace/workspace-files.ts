@@ -85,7 +85,7 @@ export function starterFiles(manifest: Manifest): [path: string, text: string][]
   // In a clone, the file on disk may also have the instructor's own tests.
   const committed = root === projectRoot ? committedTestFile(root, manifest) : undefined
   const tests = committed ?? (existsSync(path) ? readText(path) : '')
-  // An older module may have its author's private tests under this name.
+  // An author may keep private tests under this name.
   return tests.includes('peerlab/vitest') ? [...starters, [pathOf(testFile), tests]] : starters
 }
 

@@ -4,7 +4,7 @@ import { slidesPage } from './page-script/urls.ts'
 
 /**
  * A page, one directory below the site's root, that redirects to a route of the slides. It keeps the query, as in
- * `playground/?seed=7`, and the older form of a replay link, `playground/#peerlab:gossip?seed=7`.
+ * `playground/?seed=7`, and the other form of a replay link, `playground/#peerlab:gossip?seed=7`.
  */
 export function redirectPage(route: string, linkText: string): string {
   return redirectTo(`../${slidesPage}#/${route}`, linkText)

@@ -17,7 +17,7 @@ import { projectRoot } from '../../shared/project.ts'
 import { adaptDeck } from './adapt-deck.ts'
 import { guardModuleCode } from './guard-module-code.ts'
 import { messageBoard } from '../../../course/labs/message-board.ts'
-import { manifestWithHints } from '../../../course/labs/text/legacy-format.ts'
+import { manifestWithHints } from '../../../course/labs/text/readme-tasks.ts'
 import { decodeText } from '../../../shared/decode-text.ts'
 
 /** File contents by path. Paths are relative to the course's root, and use forward slashes. */

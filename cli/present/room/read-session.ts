@@ -49,7 +49,7 @@ export type Vote = Question & {
 export interface SessionArena {
   readonly lab: string
   readonly submissions: number
-  /** Undefined if no match finished, or if an earlier release saved the session. Hidden names are empty. */
+  /** Undefined if no match finished, and in saved session format 1. Hidden names are empty. */
   readonly standings: Standings | undefined
 }
 
@@ -94,7 +94,7 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
     votes: votes.filter(({ answers: given, hands }) => given.length + hands.length > 0),
     questions: Array.from(store.table<StoredQuestion>('questions').values(), ({ id, text, wantedBy, isAnswered }) => ({
       text,
-      // Earlier releases didn't mark a question when the presenter wrote an answer.
+      // A saved session may have a written answer without this mark.
       isAnswered: isAnswered || Boolean(answers[id]),
       wanted: wantedBy.length,
       answer: answers[id] ?? '',

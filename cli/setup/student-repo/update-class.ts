@@ -10,7 +10,7 @@ import { messageBoard } from '../../../course/labs/message-board.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatCount } from '../../shared/format.ts'
-import { releasedHistory } from '../../compat/released-history.ts'
+import { releasedHistory } from '../../migrations/released-history.ts'
 import {
   applySync,
   contentId,

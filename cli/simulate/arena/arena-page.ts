@@ -42,7 +42,7 @@ export async function renderArenaPage(result: ArenaResult): Promise<string> {
   return `${head.text}${style}${body.text}${data}</script>\n<script>${await bundleViewScript()}</script>\n</body>\n</html>\n`
 }
 
-/** Whether {@link renderArenaPage} wrote this text, in this release or an earlier one. */
+/** Whether {@link renderArenaPage} wrote this text. */
 export function isArenaPage(text: string): boolean {
   return text.startsWith('<!doctype html>') && text.includes('<title>Arena ') && text.includes('<div id="arena">')
 }

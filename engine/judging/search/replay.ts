@@ -32,7 +32,7 @@ export async function replayRun<E extends Evidence>(
   const recorded = await runTrial(recordedCase, actions, harness)
   if (recorded.finding !== undefined) return { finding: describeFailure(recorded, target) }
 
-  // Another bug has its own test. Earlier releases didn't record the rule, so any failure counts for their runs.
+  // Another bug has its own test. A saved run may have no rule, and then any failure counts.
   const isSameBug = ({ finding }: Trial<E>): boolean =>
     finding !== undefined && (rule === undefined || ruleOf(finding) === rule)
   const hasFault = (trial: Trial<E>): boolean =>

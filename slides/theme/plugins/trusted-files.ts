@@ -6,19 +6,7 @@ import { fileURLToPath } from 'node:url'
  * both checks for them. They're listed by name so that any other directory, such as an author's module, gets both.
  */
 const trustedDirs = {
-  ui: [
-    'charts',
-    'dashboard',
-    'debugger',
-    'demo',
-    'drawing',
-    'figures',
-    'labs',
-    'page',
-    'pictures',
-    'views',
-    'votes',
-  ],
+  ui: ['charts', 'dashboard', 'debugger', 'demo', 'drawing', 'figures', 'labs', 'page', 'pictures', 'views', 'votes'],
   'slides/theme': ['components', 'deck', 'layouts', 'overlays', 'pages', 'presenter'],
   slides: [
     '01-centralized-vs-decentralized',

@@ -7,7 +7,7 @@ import type { Manifest } from '../../../course/labs/manifest.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { parseCommand, type CommandAction } from './commands.ts'
 import { readLabDocuments } from '../../../course/labs/text/lab-documents.ts'
-import { manifestWithHints } from '../../../course/labs/text/legacy-format.ts'
+import { manifestWithHints } from '../../../course/labs/text/readme-tasks.ts'
 
 const markdown = new MarkdownIt({ html: false })
 const { escapeHtml } = markdown.utils

@@ -15,7 +15,7 @@ export interface Work extends Passes {
   readonly hints: { readonly [task: string]: number }
   /** The student's guess for each prediction. */
   readonly guesses?: { readonly [prediction: string]: number } | undefined
-  /** When `files` last changed, in ms since the epoch. Work from older releases has no timestamp. */
+  /** When `files` last changed, in ms since the epoch. Optional in the practice site's storage. */
   readonly editedAt?: number | undefined
   /** True while `files` is an unmodified copy of the starter code, in which case newer starter code may replace it. */
   readonly isUntouched?: boolean | undefined
@@ -79,7 +79,7 @@ export function summarizeWork(lab: Omit<Manifest, 'starter'>, work: Work | undef
 /** Records what the student typed. */
 export function editFiles(work: Work, files: Files, starter: Files): Work {
   if (haveSameText(work.files, files)) return work
-  // Older releases kept the replaced files only in `before`.
+  // Stored work may have the replaced files only in `before`.
   const { before: _, isUntouched: __, ...rest } = addVersions(work, work.before ? [{ files: work.before }] : [])
   return { ...rest, files, editedAt: Date.now(), ...(haveSameText(files, starter) && { isUntouched: true }) }
 }

@@ -29,7 +29,7 @@ import { chooseColumns } from '../class/term/choose-columns.ts'
 import { gradeLabs } from '../class/term/lab-grades.ts'
 import { letterFor, noRules } from '../class/term/term-rules.ts'
 import type { LabReport } from '../grading/report.ts'
-import { withUploads, type OldClass } from './upgrade-class.ts'
+import { withUploads, type OldClass } from './class-state-2.ts'
 
 export const oldTables = [
   'terms',
@@ -52,7 +52,7 @@ const newNames = new Map([
   ['account', 'summary'],
 ])
 
-/** Releases without assignments stored the last run's deadline in the settings, and one of these for each other one. */
+/** A class without assignments has the last run's deadline in the settings, and one of these for each other one. */
 interface LabDeadline extends Pick<ClassSettings, 'labs' | 'due' | 'late'> {
   /** The roster rows of the students who had an extension. */
   readonly extended: readonly Student[]
@@ -103,7 +103,7 @@ export function readOldClass(database: DatabaseSync): OldClass {
   })
   const { term } = chooseColumns(withScales(unscaled))
   if (oldHistory !== undefined || written.length === 0) return { term, results }
-  // Early releases kept no history, but we can recompute the gradebooks that they last wrote.
+  // The class may have no history, but we can recompute its last gradebooks.
   const students = gradeLabs(term, { result: (digest = '') => results.get(digest) }).all.map(
     (grade) => [grade.student.id, { ...scoresOf(grade), ...reconstructExports(term.settings, grade) }] as const,
   )
@@ -143,7 +143,7 @@ function readResults(database: DatabaseSync): { results: Map<string, LabReport>;
   return { results, digests }
 }
 
-/** Early releases stored a grader failure as a report with 0 points. */
+/** A grader failure may be stored as a report with 0 points. */
 function isGraderFailure({ tasks }: LabReport): boolean {
   return tasks.some(
     ({ status, message = '' }) => status === 'missing' && message.startsWith('the grader could not judge it: '),
@@ -161,7 +161,7 @@ function migrateSettings({ otherDeadlines: _otherDeadlines, ...settings }: OldSe
   return { ...settings, savedOptions, timeZone: savedOptions.timeZone, inputs: [] }
 }
 
-/** The first releases didn't store the options. An empty string means that one was set to an unknown value. */
+/** For a class without saved options. An empty string means that one was set to an unknown value. */
 function reconstructOptions({ due, late, roster, gradedWith }: ClassSettings): Partial<SavedOptions> {
   const rule = late && formatLateRule(late)
   return {
@@ -184,7 +184,7 @@ function reconstructOrigins(settings: ClassSettings): Origin[] {
   }))
 }
 
-/** The releases without a history overwrote everything on the platform except statuses. */
+/** For a class without a history, whose imports overwrote everything on the platform except statuses. */
 function reconstructExports({ sheet }: ClassSettings, studentGrade: StudentGrade): ExportRecord {
   const exported = (sheet === undefined ? [] : gradeCells(sheet, studentGrade))
     .filter(({ meaning, grade }) => grade !== undefined && (meaning === 'empty' || meaning === 'number'))
@@ -192,7 +192,7 @@ function reconstructExports({ sheet }: ClassSettings, studentGrade: StudentGrade
   return { exported, comments: [] }
 }
 
-/** Each deadline of a release without assignments becomes one. */
+/** Each deadline of a class without assignments becomes one. */
 function reconstructAssignments(settings: OldSettings, work: readonly LabSubmission[]): LabAssignment[] {
   const { otherDeadlines = [] } = settings
   const toAssignment = (labs: readonly string[], rules: AssignmentSettings): LabAssignment => {
@@ -220,7 +220,7 @@ function withDeadline({ sheet, ...settings }: ClassSettings, { due, late, extend
   return { ...settings, due, late, roster: roster ?? null, unsure: [], ...(shared && { sheet: shared }) }
 }
 
-/** Early releases left manual grades under IDs that the roster no longer used. */
+/** A manual grade may be stored under an ID that the roster no longer uses. */
 function withCurrentIds(grades: readonly ManualGrade[], settings: ClassSettings): ManualGrade[] {
   const students = listStudents(settings)
   const orphans = [...new Set(grades.map(({ student }) => student))].filter(
@@ -257,7 +257,7 @@ function withScales(term: StoredTerm): StoredTerm {
 }
 
 /**
- * Earlier releases took the points that Canvas exports for a letter as an edit, and emptied their record of the cell.
+ * The record of a letter's cell may be empty, because the points that Canvas exports for it were taken for an edit.
  * The student's last letter is the only one that we can restore. The points then decide whether the cell has it.
  */
 function withLetters(history: ClassHistory, { sheet, rules = noRules }: ClassSettings): ClassHistory {

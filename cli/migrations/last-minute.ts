@@ -4,8 +4,9 @@ import type { StoredTerm } from '../class/term/assignment.ts'
 import { formatTime } from '../class/term/format-time.ts'
 
 /**
- * Up to release 20, a deadline of 23:59 was stored as the start of that minute. Every run reads a class file's deadlines
- * again, but flags only repeat the latest one. Its text is our only sign of how the instructor wrote the others.
+ * A class state without `includesLastMinute` has a deadline of 23:59 as the start of that minute. Every run reads a
+ * class file's deadlines again, but flags only repeat the latest one. Its text is our only sign of how the instructor
+ * wrote the others.
  */
 export function withLastMinutes(term: StoredTerm): StoredTerm {
   const { includesLastMinute, classFile, savedOptions, timeZone } = term.settings

@@ -6,8 +6,8 @@ import { fileId, type FileHistory } from '../labs/workspace/sync-files.ts'
 
 /**
  * Reconstructs the history of a directory whose files were written before Peerlab recorded them. The directory's copy
- * of each manifest identifies that lab's starters, and released-files.json lists the other files that those releases
- * wrote.
+ * of each manifest identifies that lab's starters, and released-files.json lists the other files that Peerlab wrote
+ * into such a directory.
  */
 export function releasedHistory(dir: string, labs: readonly Manifest[]): FileHistory {
   const history = new Map<string, readonly string[]>()

@@ -1,4 +1,6 @@
-/** The names that earlier manuals gave to modules, with their IDs. Names that are part of a title need no entry. */
+/** Names by which a stored class file or workshop plan may refer to a module or a lab. */
+
+/** The modules' IDs by name. Names that are part of a title need no entry. */
 export const formerModuleNames: { readonly [name: string]: string } = {
   Architectures: '01-centralized-vs-decentralized',
   Multiaddrs: '06-libp2p',
@@ -6,7 +8,7 @@ export const formerModuleNames: { readonly [name: string]: string } = {
   'Production outages': '16-production',
 }
 
-/** Numbers that used to select a lab because they're part of its own, and that no other lab has. */
+/** The ends of labs' numbers, such as `6d` for `16d`, that no other lab has. */
 export const formerLabNumbers: { readonly [lab: string]: string } = {
   '16d-slow-confirmations': '6d',
   '16e-finality-lag': '6e',

@@ -15,7 +15,7 @@ const taskItem = /^[-*] \*\*`([^`\n]+)`(?:[.:][^*]*\*\*|\*\*[.:])\s*(.*(?:\n+ {2
 const taskTable = /^\| *task *\| *points *\|.*\n(?:\|.*\n?)+/im
 const taskRow = /^\| *`([^`]+)` *\| *(?:[\d.]+|–) *\|(.*)\| *$/gm
 
-export function parseLegacyLab(readme: string, manifestTasks: readonly ManifestTask[]): LabSource {
+export function parseReadmeTasks(readme: string, manifestTasks: readonly ManifestTask[]): LabSource {
   const rows = new Map(Array.from(readme.matchAll(taskRow), ([, id, cell]) => [id!, cell!.trim()]))
   const items = new Map<string, string>()
   const rest = readme.replace(taskTable, '').replaceAll(taskItem, (item, id: string, text: string) => {

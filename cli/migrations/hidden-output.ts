@@ -3,8 +3,8 @@ import { graderDigest } from '../class/submission-grader.ts'
 import type { LabReport } from '../grading/report.ts'
 
 /**
- * Up to release 20, a stored result also has the console output of the hidden tests. `class grade` replaces another
- * grader's results, but commands such as `class set` write the students' reports from them.
+ * In class state 1 to 3, another grader's result may include the console output of the hidden tests. `class grade`
+ * replaces those results, but commands such as `class set` write the students' reports from them.
  */
 export function withoutHiddenOutput(
   report: LabReport | undefined,

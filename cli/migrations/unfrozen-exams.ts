@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { writeAtomically } from '../../shared/write-atomically.ts'
 import { oralExamPaths } from '../class/exam/exam-paths.ts'
 
-/** Copies the pages from a release that didn't freeze its sheets, since they may have been printed. Returns notes. */
-export function keepLegacyExams(out: string): string[] {
+/** Keeps the exam pages that were written without `frozen-sheets/`, since they may have been printed. Returns notes. */
+export function keepUnfrozenExams(out: string): string[] {
   const notes: string[] = []
   for (const name of [oralExamPaths.sheets, oralExamPaths.keys]) {
     const page = existsSync(join(out, name)) ? readFileSync(join(out, name), 'utf8') : ''
