@@ -47,7 +47,6 @@ export const strings = {
     name: 'Manual',
     title: 'Peerlab manual',
     intro: 'How to study, present, teach, and extend the course.',
-    moved: 'This page has moved.',
     quickStart: 'Begin with the quick start.',
     absent: 'This copy of Peerlab doesn’t include the manual. For help with a command, run “npx peerlab --help”.',
   },

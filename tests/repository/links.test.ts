@@ -2,7 +2,6 @@ import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { namesIn } from '../../shared/list-files.ts'
-import { pagesBesideCode } from '../../apps/book/manual/links.ts'
 import { manualPage } from '../../tools/verify/readers.ts'
 import { labReadmes } from '../docs/support/manual.ts'
 
@@ -48,13 +47,7 @@ test.each([...pages, ...labReadmes])('%s links only to files and headings that e
 })
 
 test.each(docs.filter((name) => name !== 'README.md'))('the table of contents links to docs/%s', (name) => {
-  const moved = pagesBesideCode.get(`docs/${name}`)
-  const link = moved === undefined ? name : `../${moved}`
   expect(readFileSync(join(root, 'docs', 'README.md'), 'utf8'), 'Link the page from docs/README.md').toContain(
-    `](${link})`,
+    `](${name})`,
   )
-})
-
-test.each([...pagesBesideCode])('%s points to %s', (former, current) => {
-  expect(readFileSync(join(root, former), 'utf8')).toContain(`](../${current})`)
 })

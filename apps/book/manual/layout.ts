@@ -9,7 +9,6 @@ import { framedLinksScript } from '../framed-links.ts'
 import { strings } from '../strings.ts'
 import { upFrom } from './links.ts'
 import { escapeHtml } from './markdown.ts'
-import { movedLinks } from './moved-links.ts'
 import type { Group, Manual, Page } from './read-manual.ts'
 
 const icon = `data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Ccircle cx='8' cy='8' r='7' fill='%230062b8'/%3E%3C/svg%3E`
@@ -53,25 +52,6 @@ ${sections.join('\n')}</main>`
   return documentHtml({ path: '', title, summary: intro }, body, styleSheet)
 }
 
-/** The page at a path that the manual no longer uses. Its link is for readers without JavaScript. */
-export function movedHtml(path: string, target: string, styleSheet: string): string {
-  const { title, moved } = strings.manual
-  const body = `<main class="manual-index"><h1>${title}</h1><p>${link(upFrom(path) + target, moved)}</p></main>`
-  return documentHtml({ path, title, summary: moved }, body, styleSheet)
-}
-
-/** Continues `headScript`. A server never sees a URL's anchor, so only a script can redirect it. */
-function redirectScript(path: string): string {
-  const anchors = movedLinks[path]
-  if (anchors === undefined) return ''
-  return `
-else {
-const moved = new Map(${JSON.stringify(Object.entries(anchors))})
-const target = moved.get(location.hash.slice(1)) ?? moved.get('')
-if (target) location.replace('${upFrom(path)}' + target)
-}`
-}
-
 function documentHtml(page: Pick<Page, 'path' | 'title' | 'summary'>, body: string, styleSheet: string): string {
   const manual = upFrom(page.path)
   const menu = siteMenuHtml(`${manual}../../`, 'manual')
@@ -82,7 +62,7 @@ function documentHtml(page: Pick<Page, 'path' | 'title' | 'summary'>, body: stri
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title></title>
 <link rel="icon" href="${icon}">
-<script>${headScript}${redirectScript(page.path)}</script>
+<script>${headScript}</script>
 ${framedLinksScript}
 <link rel="stylesheet" href="${manual}${styleSheet}">
 </head>

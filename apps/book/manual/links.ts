@@ -16,17 +16,6 @@ export type Target =
 /** The table of contents, which becomes the manual's index and sidebar. */
 export const contentsFile = 'docs/README.md'
 
-/**
- * Pages that live beside their code. Each keeps its URL, and its former file in `docs/` only points to it, for links
- * into the repository.
- */
-export const pagesBesideCode: ReadonlyMap<string, string> = new Map([
-  ['docs/house-style.md', 'slides/house-style.md'],
-  ['docs/releasing.md', 'cli/setup/releasing.md'],
-  ['docs/wasm-abi.md', 'sdk/wasm-abi.md'],
-  ['docs/wire-protocol.md', 'network/wire-protocol.md'],
-])
-
 /** Presenters solve the labs in place, so a lab's own source files may contain a solution too. */
 const solutionFiles = /^(?:solutions(?:\/|$)|labs\/[^/]+\/(?:src\/)?[^/]+\.ts$)/
 
@@ -35,8 +24,7 @@ export function resolveLink(root: string, from: string, href: string): Target {
   if (/^(?:[a-z][a-z\d+.-]*:|\/\/)/i.test(href)) return { kind: 'web' }
   const [path = '', anchor = ''] = href.split('#').map((part) => decode(part.replace(/\?.*/, '')))
   const dir = path.startsWith('/') ? '.' : posix.dirname(from)
-  const linked = path === '' ? from : posix.join(dir, path).replace(/\/$/, '')
-  const file = pagesBesideCode.get(linked) ?? linked
+  const file = path === '' ? from : posix.join(dir, path).replace(/\/$/, '')
   if (file.split('/').some((name) => name.startsWith('.') || name === 'node_modules'))
     return { kind: 'broken', reason: "the website doesn't include hidden files or files outside the project" }
   const stats = statSync(join(root, file), { throwIfNoEntry: false })
@@ -52,8 +40,7 @@ export function resolveLink(root: string, from: string, href: string): Target {
 /** The directory of a file's page within the manual, such as `install/` or `files/engine-readme-md/`. */
 export function pagePath(file: string): string {
   if (file === contentsFile) return ''
-  const [formerFile] = [...pagesBesideCode].find(([, current]) => current === file) ?? []
-  const name = /^docs\/([^/]+)\.md$/.exec(formerFile ?? file)?.[1]
+  const name = /^docs\/([^/]+)\.md$/.exec(file)?.[1]
   // Some web hosts treat any path with a dot as a file, so directory names must not contain dots.
   return name === undefined ? `files/${file.toLowerCase().replace(/[^a-z\d]+/g, '-')}/` : `${name}/`
 }

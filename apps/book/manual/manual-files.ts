@@ -2,8 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { SearchEntry } from '../search-entries.ts'
 import { strings } from '../strings.ts'
-import { articleHtml, indexHtml, movedHtml } from './layout.ts'
-import { movedLinks } from './moved-links.ts'
+import { articleHtml, indexHtml } from './layout.ts'
 import type { Manual } from './read-manual.ts'
 
 /**
@@ -20,10 +19,6 @@ export function manualFiles(
   files.set('index.html', indexHtml(manual, styleSheet))
   files.set('search.json', JSON.stringify(searchEntries(manual)))
   for (const page of manual.pages) files.set(`${page.path}index.html`, articleHtml(page, manual, styleSheet))
-  for (const [path, { '': target }] of Object.entries(movedLinks)) {
-    if (target !== undefined && manual.pages.length > 0)
-      files.set(`${path}index.html`, movedHtml(path, target, styleSheet))
-  }
   for (const image of manual.images) files.set(`images/${image}`, readFileSync(join(root, image)))
   return files
 }

@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageBoard } from '../../../course/labs/message-board.ts'
-import { contentsFile, pagePath, pagesBesideCode, resolveLink, upFrom, type Target } from './links.ts'
+import { contentsFile, pagePath, resolveLink, upFrom, type Target } from './links.ts'
 import { escapeHtml, readLinkTable, unescapeHtml, type Rendered } from './markdown.ts'
 import { renderFile } from './render-file.ts'
 
@@ -39,9 +39,7 @@ const linkTags = /<(a|img|source)\b([^>]*?)\s(href|src|srcset)=(["'])(.*?)\4/g
 
 /** Reads the manual from the repository at `root`. */
 export async function readManual(root: string): Promise<Manual> {
-  const docs = globSync('*.md', { cwd: join(root, 'docs') }).map(
-    (name) => pagesBesideCode.get(`docs/${name}`) ?? `docs/${name}`,
-  )
+  const docs = globSync('*.md', { cwd: join(root, 'docs') }).map((name) => `docs/${name}`)
   const hasReadme = docs.length > 0 && existsSync(join(root, 'README.md'))
   // The book and the labs link to this page, even in a student repository.
   const project = [`${messageBoard.dir}/README.md`].filter((file) => existsSync(join(root, file)))

@@ -1,7 +1,5 @@
 /** Tests how the manual is built for the website. */
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { namesIn } from '../../../shared/list-files.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
@@ -21,39 +19,6 @@ async function build(sources: Record<string, string>): Promise<Manual & { readon
 }
 
 const realManual = await readManual(projectRoot)
-const site = manualFiles(projectRoot, realManual, 'style.css')
-const htmlAt = (path: string): string => String(site.get(`${path}index.html`) ?? '')
-
-/** Runs the page's first script, and returns where a reader who opens the link ends up. */
-function follow(link: string): string {
-  const base = 'https://example.org/read/manual/'
-  let url = new URL(link, base)
-  const location = { pathname: url.pathname, hash: url.hash, replace: (to: string) => (url = new URL(to, url)) }
-  runInNewContext(/<script>([^]*?)<\/script>/.exec(htmlAt(link.split('#')[0]!))?.[1] ?? '', { location })
-  return url.href.replace(base, '')
-}
-
-test.each([
-  ['sweeps/', 'experiments/'],
-  ['running-a-node/#host-a-room', 'audience/#host-the-finale'],
-  ['running-a-node/#constructor', 'real-networks/#running-a-node'],
-  ['student-guide/#fuzz-your-code', 'debugging/#fuzz-your-code'],
-  ['student-guide/#read-a-failed-check', 'student-guide/#read-a-failed-check'],
-])('the link %s ends up at %s', (link, target) => {
-  expect(follow(link)).toBe(target)
-})
-
-test('every published link leads to a page and a heading that exist', () => {
-  const links = readFileSync(join(import.meta.dirname, 'published-links.txt'), 'utf8')
-    .trim()
-    .split('\n')
-  const broken = links.filter((link) => {
-    const [path, anchor] = follow(link).split('#')
-    const page = realManual.pages.find((each) => each.path === path)
-    return page === undefined || (anchor !== undefined && !page.html.includes(` id="${anchor}"`))
-  })
-  expect(broken).toEqual([])
-})
 
 test('lists every page in docs/ and has no broken links', () => {
   const { groups, brokenLinks } = realManual
@@ -111,16 +76,6 @@ test.each([
   const { brokenLinks, pages } = await build({ 'docs/a.md': `# A\n\n${link}`, 'labs/01-x/x.ts': '' })
   expect(brokenLinks).toEqual([expect.stringContaining(`docs/a.md links to ${problem}`)])
   expect(pages[0]!.html).not.toMatch(/href=|src=/)
-})
-
-test('publishes a page that moved beside its code at its former URL, instead of the pointer to it', async () => {
-  const { text } = await build({
-    'docs/a.md': '# A\n\n[old](wasm-abi.md#exports) [new](../sdk/wasm-abi.md#exports)',
-    'docs/wasm-abi.md': '# Moved',
-    'sdk/wasm-abi.md': '# ABI\n\n## Exports',
-  })
-  expect(text('wasm-abi/index.html')).toContain('id="exports"')
-  expect(text('a/index.html').match(/href="..\/wasm-abi\/#exports"/g)).toHaveLength(2)
 })
 
 test('generates the same heading anchors as GitHub', async () => {

@@ -66,7 +66,7 @@ test('each kind of page opens on a host that removes trailing slashes and .html'
     ['', '.start-page'],
     ['read/', '.course-page'],
     ['read/05-eclipse/index.html?utm_source=news#3).', '.chapter'],
-    ['read/manual/large-messages/', '.manual img'],
+    ['read/manual/experiments/', '.manual img'],
     ['03-gossip/?fbclid=1', '.slidev-layout'],
     ['practice/#03-gossip.', '.lab-page'],
     ['playground/?utm_source=news', '.drawing-page'],
