@@ -32,7 +32,6 @@ const manualSources = [
   'CHANGELOG.md',
   'LICENSE',
   'tests/new-module',
-  'cli/compat/README.md',
   'cli/present/README.md',
   'cli/setup/releasing.md',
   'cli/simulate/README.md',

@@ -23,7 +23,6 @@ export const pages: readonly string[] = [
     .filter((name) => name.endsWith('.md') && !generatedPages.has(name))
     .map((name) => `docs/${name}`),
   'CONTRIBUTING.md',
-  'cli/compat/README.md',
   'cli/simulate/README.md',
   'docs/examples/README.md',
   'docs/examples/game.md',
