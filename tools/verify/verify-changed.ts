@@ -36,7 +36,7 @@ console.log([...describeRuns(checks), ...gaps, ''].join('\n'))
 check('imports', ['tools/lint/template-imports.ts'])
 if (code.length > 0) {
   check('lint', ['node_modules/oxlint/bin/oxlint', '--no-error-on-unmatched-pattern', ...code])
-  check('types', [process.env['npm_execpath']!, 'run', '--silent', 'types'])
+  check('types', [process.env['npm_execpath']!, 'run', '--silent', 'typecheck'])
 }
 await runTests(checks.runs)
 if (checks.laterRuns.length > 0) await runTests(checks.laterRuns)

@@ -122,11 +122,9 @@ function keyBytes(file: string | undefined): Uint8Array | undefined {
   return file === undefined ? undefined : readKey(file).bytes
 }
 
-/** npm drops a --key that comes before `--`, so the user may believe that they passed one. */
 function missingKeyLines(key: string | undefined): string[] {
   if (key !== undefined) return []
-  const position = process.env['npm_lifecycle_event'] === 'export' ? ', and put "--" right after "npm run export"' : ''
-  return [`${publicTestsNotice} To include hidden tests, export again with --key <file>${position}.`]
+  return [`${publicTestsNotice} To include hidden tests, export again with --key <file>.`]
 }
 
 function printSummary(

@@ -17,7 +17,7 @@ const pages = ['README.md', 'reference.md']
 const folder = mkdtempSync(join(tmpdir(), 'peerlab-engine-'))
 try {
   const compiler = join(dirname(createRequire(import.meta.url).resolve('typescript-7/package.json')), 'bin', 'tsc')
-  // We skip type checking, because `npm run types` does that.
+  // We skip type checking, because `npm run typecheck` does that.
   const emit = ['--noCheck', '--noEmit', 'false', '--incremental', 'false', '--declaration', '--outDir', folder]
   const options = ['-p', source, '--rewriteRelativeImportExtensions', ...emit]
   execFileSync(process.execPath, [compiler, ...options], { stdio: 'inherit' })

@@ -2,9 +2,9 @@
  * Measures a weekly `peerlab class grade`, with hidden tests. Run it on an idle machine, and add --json for JSON
  * output.
  *
- *     npm run bench:class-grade                          20 students on 03-gossip
- *     npm run bench:class-grade -- --students 200        set the class size
- *     npm run bench:class-grade -- --lab 02-discovery    choose the lab
+ *     npm run bench -- class-grade                      20 students on 03-gossip
+ *     npm run bench -- class-grade --students 200       set the class size
+ *     npm run bench -- class-grade --lab 02-discovery   choose the lab
  */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

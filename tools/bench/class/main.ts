@@ -2,8 +2,8 @@
  * Measures the time and memory needed to find a large class's submissions and match them to the roster, before grading
  * starts. Run it on an idle machine, and add --json for JSON output.
  *
- *     npm run bench:class                      200 students, with 1,000 files each in directories or 90 in a ZIP file
- *     npm run bench:class -- --students 20     set the class size
+ *     npm run bench -- class                 200 students, with 1,000 files each in directories or 90 in a ZIP file
+ *     npm run bench -- class --students 20   set the class size
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

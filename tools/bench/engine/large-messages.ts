@@ -1,8 +1,8 @@
 /**
  * Measures the connection model, by spreading one 2 MB message through 1,000 and then 10,000 GossipSub nodes.
  *
- *     npm run bench:large-messages
- *     npm run bench:large-messages -- --nodes 200,1000
+ *     npm run bench -- large-messages
+ *     npm run bench -- large-messages --nodes 200,1000
  */
 import { parseArgs } from 'node:util'
 import { Run } from '@peerlab/engine'

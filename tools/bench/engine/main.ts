@@ -1,9 +1,9 @@
 /**
  * Compares the engine's throughput with a hand-optimized loop for the same workload. Run it on an idle machine.
  *
- *     npm run bench                            10⁴, 10⁵, and 10⁶ nodes, tracing, and gossip (about six minutes)
- *     npm run bench -- --nodes 10000,100000    only these sizes, without tracing or gossip
- *     npm run bench -- --json                  JSON output
+ *     npm run bench -- engine                        10⁴, 10⁵, and 10⁶ nodes, tracing, and gossip (about six minutes)
+ *     npm run bench -- engine --nodes 10000,100000   only these sizes, without tracing or gossip
+ *     npm run bench -- engine --json                 JSON output
  */
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'

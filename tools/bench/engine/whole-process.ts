@@ -1,8 +1,8 @@
 /**
  * Measures the wall-clock time of an entire process that runs 100 cycles of averaging, as the median of several runs.
  *
- *     npm run bench:process -- --nodes 10000 --runs 5
- *     npm run bench:process -- --nodes 10000 --beside "java -cp … peersim.Simulator config.txt"
+ *     npm run bench -- process --nodes 10000 --runs 5
+ *     npm run bench -- process --nodes 10000 --beside "java -cp … peersim.Simulator config.txt"
  *
  * `--beside` alternates our runs with another command and prints the ratio. PeerSim ships the same workload as
  * config-edexample.txt, where SIZE is the number of nodes. Both programs are precompiled, and ours is bundled the same

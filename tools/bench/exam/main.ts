@@ -1,4 +1,4 @@
-/** Measures how well guessing does on exam sheets, in percent. Its argument is the number of sheets per lab. */
+/** `npm run bench -- exam [sheets per lab]` measures how well guessing does on exam sheets, in percent. */
 import type { SheetPart } from '../../../cli/class/exam/sheet.ts'
 import { guessingScores } from './guessing.ts'
 import { codeFromHints, examLabs, sampleSheet } from './sample-sheets.ts'

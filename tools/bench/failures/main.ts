@@ -1,7 +1,7 @@
 /**
  * Shows how each known-wrong solution fails, and counts how often the failure points into the method with the bug.
  *
- * Usage: npm run bench:failures -- [--figures] [lab | lab/task | lab/known-wrong-solution]...
+ * Usage: npm run bench -- failures [--figures] [lab | lab/task | lab/known-wrong-solution]...
  */
 import { parseArgs } from 'node:util'
 import { explain, type Finding, type Mistake } from '@peerlab/engine/judging'

@@ -2,11 +2,11 @@
  * Measures the Rust and Go labs: from a save in `peerlab lab watch` to the first failing task (the aim is 3 s), and a
  * full grade with hidden tests but without compilation (10 s and 1 GB). It needs both toolchains and an idle machine.
  *
- *     npm run bench:languages                          all labs in both languages (about ten minutes)
- *     npm run bench:languages -- --labs 03-gossip      only these comma-separated labs
- *     npm run bench:languages -- --lang go             only this language
- *     npm run bench:languages -- --only grade          only `watch`, `grade`, or `steps` (the reference solutions' step counts)
- *     npm run bench:languages -- --runs 1 --json       number of runs to take the median of (default: 3), as JSON
+ *     npm run bench -- languages                    all labs in both languages (about ten minutes)
+ *     npm run bench -- languages --labs 03-gossip   only these comma-separated labs
+ *     npm run bench -- languages --lang go          only this language
+ *     npm run bench -- languages --only grade       only `watch`, `grade`, or `steps` (the reference solutions' step counts)
+ *     npm run bench -- languages --runs 1 --json    number of runs to take the median of (default: 3), as JSON
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -2,10 +2,10 @@
  * Measures grading latency: from a save in `peerlab lab watch` to the first failing task, `peerlab lab check` on a
  * solved lab, and `peerlab grade`. Run it on an idle machine, and add --json for JSON output.
  *
- *     npm run bench:grading                          all labs (about ten minutes)
- *     npm run bench:grading -- --labs 03-gossip      only these comma-separated labs
- *     npm run bench:grading -- --runs 3              number of runs to take the median of (default: 5)
- *     npm run bench:grading -- --watch-only          skip checking and grading the solutions
+ *     npm run bench -- grading                    all labs (about ten minutes)
+ *     npm run bench -- grading --labs 03-gossip   only these comma-separated labs
+ *     npm run bench -- grading --runs 3           number of runs to take the median of (default: 5)
+ *     npm run bench -- grading --watch-only       skip checking and grading the solutions
  */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'

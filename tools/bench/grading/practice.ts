@@ -1,5 +1,5 @@
 /**
- * `npm run bench:practice` measures how long the practice site takes to check each reference solution, from the
+ * `npm run bench -- practice` measures how long the practice site takes to check each reference solution, from the
  * keypress to the last result. Run it on an idle machine.
  */
 import { readFileSync } from 'node:fs'

@@ -1,7 +1,7 @@
 /**
  * Measures the latency of `peerlab start` for the presenter and the audience. Run it on an idle machine.
  *
- *     npm run bench:stage        takes about a minute
+ *     npm run bench -- stage   takes about a minute
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'

@@ -2,8 +2,8 @@
  * Measures how long a user waits after `npm start`, beginning with no builds. Run it on an idle machine. It sets the
  * clone's builds aside, and restores them afterward.
  *
- *     npm run bench:start                  all measurements, which include two minutes of reading slides
- *     npm run bench:start -- --port 4000   on another port than 3930
+ *     npm run bench -- start               all measurements, which include two minutes of reading slides
+ *     npm run bench -- start --port 4000   on another port than 3930
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -2,7 +2,7 @@
 import { unzipSync } from 'fflate'
 import fs, { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { classroom50Files } from '../../../../cli/class/platforms/classroom50.ts'
 import {
   exportClassroom50,
@@ -272,12 +272,6 @@ describe('the notice that an autograder has no hidden tests', () => {
     ['classroom50', 'To run hidden tests yourself, use: npx peerlab grade --key <file>'],
   ])('follows an export for %s without a key', async (platform, advice) => {
     expect(await noticesOf(platform)).toEqual([`${notice} ${advice}`])
-  })
-
-  test('says where "--" goes after "npm run export"', async () => {
-    vi.stubEnv('npm_lifecycle_event', 'export')
-    const advice = 'To include hidden tests, export again with --key <file>, and put "--" right after "npm run export".'
-    expect(await noticesOf('gradescope')).toEqual([`${notice} ${advice}`])
   })
 
   test.each(['gradescope', 'prairielearn'])("doesn't follow an export for %s with a key", async (platform) => {
