@@ -1,10 +1,11 @@
 import type { Measure, Scenario } from '@peerlab/engine'
+import { ticks } from 'd3-array'
 import { formatNumber } from '../../shared/format.ts'
 import { plotData, type PlotPoint, type PlotData, type Series } from './series.ts'
 import { formatSignificant, displayUnitOf } from './format-numbers.ts'
 import type { RunGroup } from './statistics.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
-import { element, line, text, ticks } from './svg.ts'
+import { element, line, text } from './svg.ts'
 import type { ReportLayout } from './table.ts'
 
 /** A colorblind-safe palette based on Okabe and Ito. Series also differ in their markers and dash patterns. */
@@ -84,7 +85,7 @@ function makePanel(measure: Measure, data: PlotData, top: number): Panel {
   const xs = marks.map(({ x }) => x)
   const ys = marks.flatMap(({ low, high, mean }) => [low, high, mean].filter((y) => y !== null)).map((y) => y * factor)
   const [yMin, yMax] = yRange(ys)
-  const yTicks = ticks(yMin, yMax, 6)
+  const yTicks = ticks(yMin, yMax, 4)
   const xMin = Math.min(...xs)
   const xMax = Math.max(...xs)
   const toX = (x: number): number => margin.left + 24 + ((panelWidth - 48) * (x - xMin)) / (xMax - xMin || 1)
@@ -136,7 +137,7 @@ function xAxis({ data, toX }: Panel, bottom: number): string[] {
   const marks = new Map(marksOf(data).map(({ x, label }) => [x, label]))
   const xs = [...marks.keys()].sort((a, b) => a - b)
   const fits = !data.isNumeric || (xs.length <= 13 && xs.slice(1).every((x, i) => toX(x) - toX(xs[i]!) >= minTickGap))
-  const roundTicks = ticks(xs[0]!, xs.at(-1)!, 8)
+  const roundTicks = ticks(xs[0]!, xs.at(-1)!, 5)
   const tickLabels = fits
     ? xs.map((x) => [x, marks.get(x)!] as const)
     : roundTicks.map((x) => [x, formatNumber(x, 6)] as const)

@@ -3,7 +3,7 @@ import { findScenario, type Measure } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 import type { RunGroup } from '../../../../cli/simulate/sweep/statistics.ts'
 import { maxSeries, svgPlot } from '../../../../cli/simulate/sweep/svg-plot.ts'
-import { element, ticks } from '../../../../cli/simulate/sweep/svg.ts'
+import { element } from '../../../../cli/simulate/sweep/svg.ts'
 import { count, groupOf, share, time } from './groups.ts'
 
 type Part = { readonly tag: string; readonly text: string } & { readonly [attribute: string]: string }
@@ -100,15 +100,4 @@ test('gives every series a distinct style that matches its legend entry, and a s
 test('element() rounds numbers, omits undefined attributes, and escapes attribute values', () => {
   expect(element('a', { x: 1.236, y: undefined, z: '"' })).toBe('<a x="1.24" z="&#34;"/>')
   expect(element('a', {}, '<b/>')).toBe('<a><b/></a>')
-})
-
-test.each<[min: number, max: number, count: number, ticks: readonly number[]]>([
-  [3, 3, 5, [3]],
-  [-3, 12, 4, [0, 5, 10]],
-  [0.1, 0.3, 2, [0.1, 0.2, 0.3]],
-  [1.1, 1.3, 2, [1.1, 1.2, 1.3]],
-  [0.07, 0.09, 2, [0.07, 0.08, 0.09]],
-  [12, 47, 4, [20, 30, 40]],
-])("ticks from %d to %d include an endpoint that's a round number", (min, max, number, expected) => {
-  expect(ticks(min, max, number)).toEqual(expected)
 })
