@@ -1,4 +1,4 @@
-import { csvCell, type CsvValue } from '../../shared/csv-cells.ts'
+import { csvRows, type CsvCell } from '../../shared/csv-cells.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets } from '../roster/lab-columns.ts'
@@ -7,13 +7,6 @@ import { formatOf, warnIfIgnored } from '../roster/platform-sheets.ts'
 import { feedbackComment, gradeCells, sumMaxima, type ExportRecord } from '../history/platform-grades.ts'
 import { asFlag, type SpellOption } from '../spell-option.ts'
 import { omitsComments, planRow } from './import-row.ts'
-
-/** Text from the instructor or the platform, which we write back verbatim. */
-interface VerbatimCell {
-  readonly kept: string
-}
-
-type Cell = CsvValue | VerbatimCell
 
 interface FillOptions {
   /** What earlier runs wrote, keyed by student ID. Default: nothing. */
@@ -38,12 +31,12 @@ export function fillSheet(
   const modifiedColumn = lastModifiedColumn(sheet)
   const convertCell = (cell: string, column: number): string =>
     column === modifiedColumn ? convertLastModified(cell, zone).text : cell
-  const rows = needed.map((studentGrade): Cell[] => {
+  const rows = needed.map((studentGrade): CsvCell[] => {
     const { id } = studentGrade.student
     const studentCells = cells.get(id)!.map(convertCell)
     const exported = records?.get(id)
     const ownGrades = gradeCells(sheet, studentGrade, exported)
-    const filled = ownGrades.map(({ grade, entry, isWritten }): Cell => (isWritten ? grade : { kept: entry }))
+    const filled = ownGrades.map(({ grade, entry, isWritten }): CsvCell => (isWritten ? grade : { kept: entry }))
     const comment = comments === undefined ? [] : [{ kept: feedbackComment(sheet, studentGrade, exported) }]
     return [...studentCells, ...filled, ...comment, ...(lastColumn ? [lastColumn.value] : [])]
   })
@@ -52,8 +45,7 @@ export function fillSheet(
   const points = targets.map(({ column, labs }) => column.max || sumMaxima(grades[0]?.parts ?? [], labs))
   const maxPointsRows =
     maxPointsLabel === undefined ? [] : [[maxPointsLabel, ...header.slice(1).map(() => ''), ...points]]
-  const all: Cell[][] = [[...header, ...columns, ...last], ...maxPointsRows, ...rows]
-  return all.map((row) => `${row.map((cell) => formatCell(cell, quotesEveryCell)).join(',')}\r\n`).join('')
+  return csvRows([[...header, ...columns, ...last], ...maxPointsRows, ...rows], { quotesEveryCell })
 }
 
 /** Returns lines of text that describe which columns will receive the grades. */
@@ -82,12 +74,4 @@ export function describeGradeColumns(
       ? [`To use an existing column instead, add an option such as ${spell('columns', { [labs[0]!]: example.name })}.`]
       : []),
   ]
-}
-
-function formatCell(cell: Cell, isQuoted: boolean): string {
-  const isVerbatim = typeof cell === 'object' && cell !== null
-  const text = isVerbatim ? cell.kept : csvCell(cell)
-  const isPlain = isVerbatim ? !/[",\r\n]|^\s|\s$/.test(text) : true
-  if (!isQuoted && isPlain) return text
-  return !isVerbatim && text.startsWith('"') ? text : `"${text.replaceAll('"', '""')}"`
 }

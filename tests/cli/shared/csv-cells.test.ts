@@ -1,23 +1,9 @@
+import { parse } from 'csv-parse/sync'
 import { describe, expect, it } from 'vitest'
-import { csvCell, csvRows } from '../../../cli/shared/csv-cells.ts'
+import { csvRows } from '../../../cli/shared/csv-cells.ts'
 import { truncateText, safeLine, safeText } from '../../../shared/safe-text.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { nastyText } from '../grading/formats/nasty-text.ts'
-
-/** A minimal RFC 4180 parser. */
-function parse(csv: string): string[][] {
-  const rows: string[][] = []
-  let rest = csv
-  for (let row: string[] = []; rest !== '';) {
-    const [match, quoted, plain, end] = /^(?:"((?:[^"]|"")*)"|([^",\r\n]*))(,|\r\n)/.exec(rest)!
-    row.push(quoted?.replaceAll('""', '"') ?? plain!)
-    rest = rest.slice(match.length)
-    if (end === ',') continue
-    rows.push(row)
-    row = []
-  }
-  return rows
-}
 
 describe('a CSV cell', () => {
   it.each([
@@ -33,11 +19,11 @@ describe('a CSV cell', () => {
     '\u0000=1',
     '\u001b[31m=1',
     '\ufeff=1',
-  ])('escapes the formula %j', (text) => expect(parse(`${csvCell(text)}\r\n`)[0]![0]).toMatch(/^'/))
+  ])('escapes the formula %j', (text) => expect(parse(csvRows([[text]]))[0]![0]).toMatch(/^'/))
 
   it('CSV escaping leaves safe strings, numbers, and booleans unchanged', () => {
     expect(csvRows([['a', -1.5, true, null, undefined, 'b = c']])).toBe('a,-1.5,true,,,b = c\r\n')
-    expect(csvCell(Number.NaN)).toBe('')
+    expect(csvRows([[Number.NaN, 1]])).toBe(',1\r\n')
   })
 
   it('a CSV cell is quoted if it contains a comma, a quote, or a line break', () => {
@@ -47,7 +33,7 @@ describe('a CSV cell', () => {
   it('a CSV cell round-trips except for unsafe characters, and is never interpreted as a spreadsheet formula', () => {
     const rows = fc.array(fc.array(nastyText, { minLength: 2, maxLength: 4 }), { minLength: 1, maxLength: 4 })
     const check = (written: string[][]): void => {
-      const cells = parse(csvRows(written))
+      const cells = parse(csvRows(written), { relax_column_count: true })
       expect(cells.map((row) => row.length)).toEqual(written.map((row) => row.length))
       for (const [r, row] of cells.entries()) {
         for (const [c, cell] of row.entries()) {
