@@ -1,3 +1,6 @@
+import { IANAZone } from 'luxon'
+
+const minuteMs = 60_000
 const hourMs = 3_600_000
 
 /**
@@ -35,12 +38,7 @@ const zoneSuffix = new RegExp(
 
 /** Whether `Intl` knows an IANA name. */
 export function isTimeZone(zone: string): boolean {
-  try {
-    new Intl.DateTimeFormat('en', { timeZone: zone })
-    return true
-  } catch {
-    return false
-  }
+  return IANAZone.isValidZone(zone)
 }
 
 export interface ZonedText {
@@ -64,7 +62,8 @@ export function splitZone(text: string): ZonedText {
 
 /**
  * The timestamps that a wall-clock time can stand for in an IANA zone, earliest first. There are two if the time falls
- * in the hour that a daylight saving change skips or repeats.
+ * in the hour that a daylight saving change skips or repeats. Luxon's `getPossibleOffsets` gives only one for a skipped
+ * time, so we couldn't tell that it's ambiguous.
  *
  * @param wallClock the wall-clock time, expressed as if it were a UTC timestamp
  */
@@ -92,11 +91,6 @@ export function addDays(at: number, days: number, zone = 'UTC'): number {
 /** Looking up an offset is slow, and a class asks about the same few deadlines for every student. */
 const sameTimes = new Map<string, number>()
 
-const offsetFormats = new Map<string, Intl.DateTimeFormat>()
-
 function offsetAt(zone: string, at: number): number {
-  const format =
-    offsetFormats.get(zone) ?? new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' })
-  offsetFormats.set(zone, format)
-  return splitZone(format.format(at).replace(/(:\d\d):\d\d$/, '$1')).offsetsMs[0]!
+  return Math.round(IANAZone.create(zone).offset(at) * minuteMs)
 }
