@@ -1,7 +1,7 @@
 import type { Parameter, Scenario } from '@peerlab/engine'
+import { studentt } from 'jstat'
 import type { SweepResults, MetricSums, SweepPoint } from './sweep-results.ts'
 import { ExactSums } from './exact-sums.ts'
-import { t95 } from './student-t.ts'
 
 /** Statistics for one metric over a group of runs. A statistic is null if there are too few runs to compute it. */
 export interface MetricSummary {
@@ -123,7 +123,7 @@ export function summarize(metricSums: readonly MetricSums[]): MetricSummary {
     notReached,
     mean: n === 0 ? null : mean,
     standardDeviation: deviation,
-    halfWidth: deviation === null ? null : (t95(n - 1) * deviation) / Math.sqrt(n),
+    halfWidth: deviation === null ? null : (studentt.inv(0.975, n - 1) * deviation) / Math.sqrt(n),
     min: n === 0 ? null : min,
     max: n === 0 ? null : max,
   }

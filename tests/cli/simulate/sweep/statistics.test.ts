@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest'
 import { ExactSums } from '../../../../cli/simulate/sweep/exact-sums.ts'
 import { summarize } from '../../../../cli/simulate/sweep/statistics.ts'
-import { t95, twoSidedProbability } from '../../../../cli/simulate/sweep/student-t.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 
 function sumsOf(values: readonly number[]): ExactSums {
@@ -70,37 +69,6 @@ describe('ExactSums', () => {
   it('returns NaN for the mean of no values and the variance of one value', () => {
     expect(sumsOf([]).mean).toBeNaN()
     expect(sumsOf([3]).variance).toBeNaN()
-  })
-})
-
-describe("Student's t", () => {
-  // Abramowitz and Stegun, table 26.10.
-  it.each([
-    [1, 12.706],
-    [2, 4.303],
-    [3, 3.182],
-    [4, 2.776],
-    [5, 2.571],
-    [9, 2.262],
-    [10, 2.228],
-    [29, 2.045],
-    [30, 2.042],
-    [60, 2.0],
-    [120, 1.98],
-    [1e9, 1.96],
-  ])('matches the published critical value for %i degrees of freedom', (degrees, t) =>
-    expect(t95(degrees)).toBeCloseTo(t, 3),
-  )
-
-  it('matches the closed forms for one and two degrees of freedom', () => {
-    expect(t95(1)).toBeCloseTo(Math.tan((Math.PI * 0.95) / 2), 10)
-    expect(t95(2)).toBeCloseTo(0.95 * Math.sqrt(2 / (1 - 0.95 ** 2)), 12)
-  })
-
-  it('t95() gives a 95% confidence interval for both small and large degrees of freedom', () => {
-    for (const degrees of [1, 2, 3, 7, 50, 198, 199, 200, 201, 333, 1000, 5001]) {
-      expect(twoSidedProbability(t95(degrees), degrees)).toBeCloseTo(0.95, 10)
-    }
   })
 })
 
