@@ -1,5 +1,6 @@
 /** Finds where two formatted values differ. */
 import type { Comparison } from '@peerlab/engine/judging'
+import { diffArrays } from 'diff'
 
 export interface Span {
   readonly text: string
@@ -16,24 +17,19 @@ export function findDifferences(comparison: Comparison): { expected: Span[]; act
   const actual = tokenize(comparison.actual)
   // Whatever a list or an object shares with a value of another type is a coincidence.
   const differInType = ['[', '{'].some((bracket) => (expected[0] === bracket) !== (actual[0] === bracket))
-  const matches = differInType ? [] : longestCommonSubsequence(expected, actual)
-  const isLong = Math.max(comparison.expected.length, comparison.actual.length) > maxWholeLength
-  const shorten = (span: Span): Span => (isLong && !span.isDifferent ? elide(span) : span)
-  const spans = { expected: [] as Span[], actual: [] as Span[] }
-  let previous = { expected: -1, actual: -1 }
-  let equal = ''
-  // Both sides break at every difference, even one with no text on that side, so that they're shortened alike.
-  for (const match of [...matches, { expected: expected.length, actual: actual.length }]) {
-    const removed = expected.slice(previous.expected + 1, match.expected).join('')
-    const added = actual.slice(previous.actual + 1, match.actual).join('')
-    if (removed !== '' || added !== '' || match.expected === expected.length) {
-      const shared = shorten({ text: equal, isDifferent: false })
-      spans.expected.push(shared, { text: removed, isDifferent: true })
-      spans.actual.push(shared, { text: added, isDifferent: true })
-      equal = ''
+  if (differInType) {
+    return {
+      expected: mergeSpans([{ text: comparison.expected, isDifferent: true }]),
+      actual: mergeSpans([{ text: comparison.actual, isDifferent: true }]),
     }
-    equal += expected[match.expected] ?? ''
-    previous = match
+  }
+  const isLong = Math.max(comparison.expected.length, comparison.actual.length) > maxWholeLength
+  const spans = { expected: [] as Span[], actual: [] as Span[] }
+  for (const { value, added, removed } of diffArrays(expected, actual)) {
+    const span = { text: value.join(''), isDifferent: added || removed }
+    const shown = isLong && !span.isDifferent ? elide(span) : span
+    if (!added) spans.expected.push(shown)
+    if (!removed) spans.actual.push(shown)
   }
   return { expected: mergeSpans(spans.expected), actual: mergeSpans(spans.actual) }
 }
@@ -42,34 +38,6 @@ export function findDifferences(comparison: Comparison): { expected: Span[]; act
 function tokenize(text: string): string[] {
   const tokens = text.match(/\d+\.\d+|\w+|[^]/gu) ?? []
   return tokens.flatMap((token) => (token.length > maxWordLength ? token.match(/.{1,4}/g)! : token))
-}
-
-/** Returns the positions of the tokens that both sides share. */
-function longestCommonSubsequence(
-  expected: readonly string[],
-  actual: readonly string[],
-): { expected: number; actual: number }[] {
-  const lengths = Array.from({ length: expected.length + 1 }, () => new Uint16Array(actual.length + 1))
-  const length = (i: number, j: number): number => lengths[i]![j]!
-  for (let i = expected.length - 1; i >= 0; i--) {
-    for (let j = actual.length - 1; j >= 0; j--)
-      lengths[i]![j] =
-        expected[i] === actual[j] ? length(i + 1, j + 1) + 1 : Math.max(length(i + 1, j), length(i, j + 1))
-  }
-  const matches = []
-  let i = 0
-  let j = 0
-  while (i < expected.length && j < actual.length) {
-    const isMatch = expected[i] === actual[j]
-    if (isMatch) matches.push({ expected: i, actual: j })
-    // A replacement is easier to read than a deletion and an insertion elsewhere, so we prefer it in a tie.
-    if (isMatch || length(i + 1, j + 1) === length(i, j)) {
-      i++
-      j++
-    } else if (length(i + 1, j) >= length(i, j + 1)) i++
-    else j++
-  }
-  return matches
 }
 
 function elide(span: Span): Span {

@@ -15,6 +15,7 @@ export const demoDependencies = [
   'cborg/length',
   'd3-geo',
   'd3-scale',
+  'diff',
   'fflate',
   'protons-runtime',
   'topojson-client',

@@ -1,11 +1,13 @@
 <!-- Covers the slide with whatever the presenter chose on the lab board. -->
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { spotlightEntry } from '../../../stage/protocol/lab-board.ts'
 import { room } from '../../room/room-state.ts'
-import BugScreen from './BugScreen.vue'
-import CodeScreen from './CodeScreen.vue'
 import ProgressScreen from './ProgressScreen.vue'
+
+// These draw failures, which takes code that the first slide doesn't need.
+const BugScreen = defineAsyncComponent(() => import('./BugScreen.vue'))
+const CodeScreen = defineAsyncComponent(() => import('./CodeScreen.vue'))
 
 const shown = computed(() => room.get(spotlightEntry))
 </script>

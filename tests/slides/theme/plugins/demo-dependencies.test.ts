@@ -13,6 +13,7 @@ const isAlreadyLoaded = (name: string): boolean =>
 test('the pre-bundling list matches the packages that demos import', () => {
   const files = globSync(
     [
+      'course/failures/*.ts',
       'engine/**/*.ts',
       'recording/traces/*.ts',
       'ui/**/*.{ts,vue}',

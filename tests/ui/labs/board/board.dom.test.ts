@@ -37,6 +37,15 @@ test('one click projects the largest group, and the way back remains after every
   expect(commands).toEqual([{ action: 'show-rule', lab, id: 'echo', question: 'Why echo?' }, { action: 'show-slide' }])
 })
 
+test('the spotlight shows the bug that the presenter projects', async () => {
+  const { tell } = await joinRoom()
+  const { default: LabSpotlight } = await import('../../../../ui/labs/board/LabSpotlight.vue')
+  const page = mount(LabSpotlight)
+  await tell(spotlightEntry, { kind: 'rule', lab, card: group('echo'), count: 2 })
+  await vi.dynamicImportSettled()
+  expect(page.text()).toContain('Why echo?')
+})
+
 test('rows keep their order under the pointer', async () => {
   const { page } = await open(group('echo', 2, 3), group('ttl', 4))
   await page.get('.stuck-groups').trigger('pointerenter')
