@@ -17,6 +17,9 @@ const defaultCodePage = 'windows-1252'
  * Decodes a user's file, in Node or in a browser. It detects UTF-16 by its byte order mark or by alternating zero
  * bytes, then tries UTF-8, and finally uses `fallbackEncoding` or {@link defaultCodePage}. Legacy code pages can't be
  * detected from the content, so callers should tell the user which encoding was assumed.
+ *
+ * A statistical detector isn't safe here. `chardet` reads "Agnès" as "Agnčs" in a short roster, garbles the mixed files
+ * that `encodeEdit` writes, and would change the hidden tests of a binary key.
  */
 export function decodeText(bytes: Uint8Array, fallbackEncoding?: string): DecodedText {
   const encoding = detectUtf16(bytes)
@@ -25,7 +28,7 @@ export function decodeText(bytes: Uint8Array, fallbackEncoding?: string): Decode
     return { text: new TextDecoder('utf-8', { fatal: true }).decode(bytes) }
   } catch {
     if (fallbackEncoding !== undefined)
-      return { text: new TextDecoder(fallbackEncoding).decode(bytes), encoding: fallbackEncoding }
+      return { text: decodeWith(new TextDecoder(fallbackEncoding), bytes), encoding: fallbackEncoding }
     return { text: decodeMixed(bytes), encoding: defaultCodePage }
   }
 }
@@ -52,10 +55,16 @@ function decodeMixed(bytes: Uint8Array): string {
   const utf8Decoder = new TextDecoder()
   const legacyDecoder = new TextDecoder(defaultCodePage)
   return bytesAsCharacters(bytes).replace(nonAsciiBytes, (sequence, isUtf8?: string) =>
-    (isUtf8 === undefined ? legacyDecoder : utf8Decoder).decode(
+    decodeWith(
+      isUtf8 === undefined ? legacyDecoder : utf8Decoder,
       Uint8Array.from(sequence, (character) => character.charCodeAt(0)),
     ),
   )
+}
+
+/** Unless it's streaming, Node 22.13 decodes windows-1252 as Latin-1, which lacks characters such as ’, €, and Š. */
+function decodeWith(decoder: InstanceType<typeof TextDecoder>, bytes: Uint8Array): string {
+  return decoder.decode(bytes, { stream: decoder.encoding === 'windows-1252' })
 }
 
 /** Converts in chunks, because a function call is limited to some tens of thousands of arguments. */

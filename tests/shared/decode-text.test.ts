@@ -113,6 +113,15 @@ describe('decodeText', () => {
     )
   })
 
+  it.each([
+    ['Agn\xe8s Novak', 'Agnès Novak'],
+    ['\x8aime O\x92Neill', 'Šime O’Neill'],
+  ])('reads a short roster that has %j as windows-1252', (saved, name) => {
+    const bytes = Buffer.from(`name\nPiotr Nowak\n${saved}\n`, 'latin1')
+    expect(decodeText(bytes).text).toBe(`name\nPiotr Nowak\n${name}\n`)
+    expect(decodeText(bytes, 'windows-1252').text).toBe(`name\nPiotr Nowak\n${name}\n`)
+  })
+
   it('preserves UTF-8 sequences within a long windows-1252 file', () => {
     const row = Buffer.concat([Buffer.from('Zo\u00eb Ash,', 'latin1'), Buffer.from('Åse Birch\n')])
     const { text, encoding } = decodeText(Buffer.concat(Array.from({ length: 2000 }, () => row)))
