@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
+import { confirmLabNumbers } from '../../migrations/lab-numbers.ts'
 import { readKey } from '../../grading/key.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
@@ -31,6 +32,7 @@ import { asKey } from '../spell-option.ts'
 
 /** Declares a class from its class file, and reads every download and every file of grades that exists so far. */
 export function declareFromFile(file: ClassFile, run: RunInputs): Promise<GradingDeclaration> {
+  for (const { name, labNames } of file.assignments) confirmLabNumbers(labNames?.join(), run.earlier, name)
   return new DeclarationReader(file, run).read()
 }
 

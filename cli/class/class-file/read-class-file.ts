@@ -50,6 +50,8 @@ interface CommonEntry {
   readonly name: string
   readonly line: number
   readonly labs: readonly string[]
+  /** The labs as the file spells them. */
+  readonly labNames: readonly string[] | undefined
   readonly weight: number | undefined
   readonly excused: readonly YamlValue[]
 }
@@ -156,8 +158,9 @@ function readEntry(name: string, value: YamlValue, defaults: Defaults): Entry {
     [...labsKeys, ...examKeys, ...importedKeys, ...commonKeys],
     entryFix,
   )
+  const labNames = (labs ?? exam)?.list().map((item) => item.text())
   const line = value.keyLine
-  const common = { name, line, weight: weight && readWeight(weight), excused: excused?.list() ?? [] }
+  const common = { name, line, labNames, weight: weight && readWeight(weight), excused: excused?.list() ?? [] }
   if ([labs, exam, grades].filter((each) => each !== undefined).length !== 1)
     throw errorAt(path, common.line, `${quote(name)} needs exactly one of "labs", "exam", and "grades".`, entryFix)
   if (labs !== undefined) return readLabsEntry({ ...common, labs: readLabs(labs) }, value, defaults)

@@ -1,5 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { confirmLabNumbers } from '../../migrations/lab-numbers.ts'
 import { readKey } from '../../grading/key.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
 import { inputRequiredError, UsageError, type CliError } from '../../shared/failure.ts'
@@ -32,6 +33,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
   const { columns, encoding, timeZone: zone } = request
   checkZone(zone)
   checkEncoding(encoding)
+  confirmLabNumbers(request.labs, earlier)
   const manifests = parseLabList(request.labs).map((manifest) => atRevision(manifest, run.revisions))
   const late = parseLateRule(request.late, request.lateMax) ?? null
   const order = parseDateOrder(request.dateOrder)

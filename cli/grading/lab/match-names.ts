@@ -54,7 +54,7 @@ export function matchModules<Item extends Module>(
 }
 
 /** Adding a challenge or an optional lab must not make an abbreviation ambiguous, such as `goss` for 03-gossip. */
-function preferMainLabs(labs: readonly Manifest[]): readonly Manifest[] {
+export function preferMainLabs(labs: readonly Manifest[]): readonly Manifest[] {
   const parents = labs.filter(({ challengeOf }) => !labs.some(({ id }) => id === challengeOf))
   const required = withoutOptional(parents)
   return required.length === 1 ? required : parents
