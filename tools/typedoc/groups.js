@@ -19,8 +19,8 @@ const groups = [
   ['Test a protocol: @peerlab/engine/testing', /^testing\//],
   ['Write a scenario', /^(?:framework\/|scenarios\/(?:incidents\/[\w-]+|registry)\.)/],
   ['Cryptography and coding', /^crypto\//],
-  ['Protocols: @peerlab/engine/protocols', /^(?:protocols|layers\/relay)\//],
-  ['Metrics and formulas: @peerlab/engine/measures', /^measures\//],
+  ['Protocols: @peerlab/engine/protocols', /^(?:protocols\/|layers\/relay\/|core\/varint\.)/],
+  ['Metrics and formulas: @peerlab/engine/measures', /^(?:measures\/|core\/statistics\.)/],
   ['Built-in scenarios: @peerlab/engine/scenarios', /^scenarios\//],
   ['Grading and untrusted code: @peerlab/engine/judging', /^judging\//],
 ]
