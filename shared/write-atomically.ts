@@ -13,6 +13,8 @@ export interface WriteOptions {
  * Writes a file, creating its directory if necessary. Readers see either the old content or all of the new content, even
  * if the process is killed or the disk fills up.
  *
+ * We don't use `atomically` or `write-file-atomic`, because after a short write they rename a truncated file into place.
+ *
  * @throws The file system's error. The old file is then unchanged.
  */
 export function writeAtomically(path: string, content: string | Uint8Array, options: WriteOptions = {}): void {

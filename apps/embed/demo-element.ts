@@ -99,7 +99,6 @@ function render(element: Element): void {
   root.adoptedStyleSheets = script === undefined ? [] : [script.styleSheet]
   if (script === undefined) return
   const container = document.createElement('div')
-  container.className = 'demo-container'
   root.prepend(container)
   mounted.set(element, { script, container, demo: script.mount(container, attributes) })
 }

@@ -27,7 +27,7 @@ export function applyMistake(solution: string, { name, changes }: Pick<Mistake, 
   }, solution)
 }
 
-/** The code that one task adds to the reference solution. Peerlab takes this from the answers in `tasks.md`. */
+/** The code that one task adds to the reference solution. Peerlab ignores it, so put that code in `tasks.md`. */
 export interface SolutionStep {
   /** The task's ID. */
   readonly task?: string

@@ -24,6 +24,8 @@ const maxHeaderRow = 20
  * Parses a CSV file with any common delimiter. We pick the delimiter and header row that yield the most known headers,
  * preferring the earliest row. Returns undefined if `isKnown` doesn't recognize any header.
  *
+ * The parser's `delimiter_auto` isn't safe here: it splits a one-column roster at a letter, and throws on "José".
+ *
  * @param noun what error messages call the file
  */
 export function readTable(

@@ -49,8 +49,7 @@ export interface LockOptions {
  * lock goes stale after two minutes without a heartbeat, measured by the file system's clock.
  *
  * We don't use proper-lockfile, because it compares the lock's age with the local clock, so a machine whose clock is
- * ahead steals a live lock on a shared disk. It also can't detect that the holder has died, or take over a lock file
- * from an earlier release.
+ * ahead steals a live lock on a shared disk. It also can't detect that the holder has died.
  */
 export class Lock {
   readonly path: string

@@ -77,7 +77,7 @@ it.each(['none', { rate: '10%/day' }])('reports replaced code until it is withdr
 })
 
 it.each(['726dd1ba', 'a2c67538'])(
-  "corrects and repeats a set time by the upload's ID, or release 11's (%s)",
+  "corrects and repeats a set time by the upload's ID, or its ID without a receipt (%s)",
   async (id) => {
     const week = new Week()
     await week.download('1001/gossip.ts', 'deliver once').grade(typed(onTime))

@@ -1,4 +1,4 @@
-/** Grades a class as release 17 did, which moved no helpers, and then grades it again. */
+/** Stores a class without moving its uploads' helpers, and then grades it again. */
 import { expect, it, vi } from 'vitest'
 import { readStoredClass } from '../../../../cli/class/history/state.ts'
 import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
