@@ -37,10 +37,12 @@ export function temporaryPathFor(path: string): string {
   return join(dirname(path), `.${basename(path)}.${process.pid}.part`)
 }
 
-/** Removes the temporary files that processes left when they were killed while writing this path. */
-export function removeAbandonedWrites(path: string): void {
-  for (const name of readdirSync(dirname(path)))
-    if (/^\.(.+)\.\d+\.part$/.exec(name)?.[1] === basename(path)) rmSync(join(dirname(path), name), { force: true })
+/** Removes the temporary files that processes left when they were killed while writing these files of a directory. */
+export function removeAbandonedWrites(directory: string, names: readonly string[]): void {
+  for (const name of readdirSync(directory)) {
+    const [, target] = /^\.(.+)\.\d+\.part$/.exec(name) ?? []
+    if (target !== undefined && names.includes(target)) rmSync(join(directory, name), { force: true })
+  }
 }
 
 function permissions(path: string): number | undefined {

@@ -1,13 +1,12 @@
 /** Finds the doubts about an assignment's deadline that a whole class shares. */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { fullLine } from '../../shared/safe-text.ts'
-import { formatNames } from '../shared/format-names.ts'
 import type { ClassOverview } from './class-overview.ts'
 import { measureLateness, type DeadlineSettings } from './grades/lateness.ts'
 import type { StudentGrade } from './grades/student-grade.ts'
+import { ask, type Message } from './messages/message.ts'
 import type { ReadDownload } from './read-download.ts'
-import { displayName, studentDeadline, type Student } from './roster/student.ts'
+import { studentDeadline, type Student } from './roster/student.ts'
 import { minuteMs, offsetOf } from './roster/timestamps.ts'
 import type { SubmissionTime } from './submissions/lab-submission.ts'
 import { isGiven, timeOf } from './submissions/upload.ts'
@@ -22,7 +21,7 @@ const maxOffsetMs = 14 * 60 * minuteMs
  * Any zone may lower a penalty, but only one that occurs in the files may raise it, or we'd name everyone who submits on
  * the last day.
  */
-export function describeAssumedZone(overview: ClassOverview): string[] {
+export function askAboutZone(overview: ClassOverview): Message[] {
   const { grades, dueOffsetMs, platformOffsetsMs = [], lacksZone, spell } = overview
   const dependsOnZone = (student: Student, time: SubmissionTime): boolean => {
     if (!isGiven(time) || time.setWhile !== undefined) return false
@@ -37,36 +36,42 @@ export function describeAssumedZone(overview: ClassOverview): string[] {
     const shifts = deadlineHasOffset ? [-maxOffsetMs, -deadlineOffsetMs] : [minOffsetMs, ...offsets]
     return shifts.some((shiftMs) => penaltyAfter(shiftMs) !== penaltyAfter(0))
   }
-  const affected = grades.all.flatMap(({ student }) => {
-    const versions = grades.work!.get(student.id)!.flatMap((work) => work.versions ?? [])
-    return versions.some((each) => dependsOnZone(student, timeOf(each))) ? displayName(student) : []
-  })
   // A sanity check asks about a platform's times without a zone.
-  if (affected.length === 0 || lacksZone) return []
-  return [
-    `The class has no time zone, so Peerlab assumes UTC, but another zone could change the late penalty for ${formatNames(affected)}. ` +
-      `Name yours, even if it's UTC, as in ${spell('timeZone', 'America/Chicago')}.`,
-  ]
+  if (lacksZone) return []
+  const topic = {
+    kind: 'time zone',
+    text: 'The class has no time zone, and a late penalty depends on it.',
+    fix: `Name yours, as in ${spell('timeZone', 'America/Chicago')}, and grade again.`,
+    keep: "If it's UTC",
+  }
+  return grades.all.flatMap(({ student }) => {
+    const work = grades
+      .work!.get(student.id)!
+      .filter(({ versions }) => versions?.some((each) => dependsOnZone(student, timeOf(each))))
+    return work.length === 0 ? [] : ask(topic, { student, grades: work.map(({ lab }) => lab), facts: '' })
+  })
 }
 
 /** @param now in ms since 1970 */
-export function describeEarlyDownload(
+export function askAboutEarlyDownload(
   downloads: readonly ReadDownload[],
   grades: readonly StudentGrade[],
   { due, timeZone }: DeadlineSettings,
   now: number,
-): string[] {
+): Message[] {
   const { path, at } = downloads.map(dateDownload).reduce((a, b) => (b.at > a.at ? b : a))
-  const isMissed = (deadline: number | null): boolean => deadline !== null && at < deadline && deadline <= now
-  const extended = grades
-    .filter(({ student, isExcused }) => !isExcused && isMissed(studentDeadline(student, due, timeZone)))
-    .map(({ student }) => displayName(student))
-  if (!isMissed(due) && extended.length === 0) return []
-  const whose = isMissed(due) ? '' : ` for ${formatNames(extended, Infinity)}`
-  return [
-    `The download "${fullLine(basename(path))}" was saved at ${describeTime(at, timeZone)}, before the deadline${whose}, ` +
-      'so it may lack work. Download it again.',
-  ]
+  const topic = {
+    kind: 'early download',
+    text: `The download "${basename(path)}" was saved at ${describeTime(at, timeZone)}, before these students' deadline, so it may lack their work.`,
+    fix: 'Download it again, and grade.',
+    keep: 'If nobody has submitted since',
+    unless: 'full points',
+  } as const
+  return grades.flatMap(({ student, parts }) => {
+    const deadline = studentDeadline(student, due, timeZone)
+    if (deadline === null || at >= deadline || deadline > now) return []
+    return ask(topic, { student, grades: parts.map(({ lab }) => lab), facts: deadline })
+  })
 }
 
 /**

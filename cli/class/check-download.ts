@@ -1,22 +1,21 @@
 import type { CliError } from '../shared/failure.ts'
 import { formatNames } from '../shared/format-names.ts'
-import { describeAssumedZone, describeEarlyDownload } from './check-deadline.ts'
+import { askAboutEarlyDownload, askAboutZone } from './check-deadline.ts'
 import { checkTimes } from './check-times.ts'
 import { locateError, withLine } from './class-file/values.ts'
 import type { ClassOverview, DownloadCheck } from './class-overview.ts'
-import type { Doubt } from './grades/class-settings.ts'
+import { groupMessages, isQuestion, note, skip, type Message } from './messages/message.ts'
 import type { ReadDownload } from './read-download.ts'
 import { studentDeadline, displayName } from './roster/student.ts'
-import { listSanityQuestions, runSanityChecks } from './sanity-checks.ts'
+import { listSanityFailures } from './sanity-checks.ts'
 import { selectLabs } from './select-labs.ts'
 import { summarizeSubmissions } from './submission-summary.ts'
 import { findUngraded } from './submissions/other-work.ts'
 import type { AssignmentSettings, StoredTerm } from './term/assignment.ts'
 import type { GradingDeclaration } from './term/declaration.ts'
-import { markSkipped } from './term/doubts.ts'
 import { countedLabSubmissions, type GradedAssignment } from './term/lab-grades.ts'
 import { checkTimeProblems } from './time-problems.ts'
-import { wordingFor } from './spell-option.ts'
+import { spellingFor } from './spell-option.ts'
 
 /**
  * Summarizes the downloads once they're part of the term. Throws if a grade depends on a time that we can't read.
@@ -28,33 +27,27 @@ export function checkDownloads(
   term: StoredTerm,
   provisional: readonly GradedAssignment[],
   now: number,
-): DownloadCheck & { readonly doubts: readonly Doubt[] } {
-  const doubts = new Map<string, Doubt>()
-  const lines = new Set<string>()
+): DownloadCheck {
+  const messages: Message[] = []
   const warnings: CliError[] = []
   for (const { assignment: name, download, source } of downloads) {
     const graded = provisional.find(({ assignment }) => assignment.name === name)!
-    const check = (): CheckedDownload => checkDownload(download, graded, term, earlier)
-    const { summary, warning, assumed } = source ? withLine(source, check) : check()
+    const check = (): DownloadCheck => checkDownload(download, graded, term, earlier)
+    const { messages: own, warning } = source ? withLine(source, check) : check()
     const all = downloads.filter(({ assignment }) => assignment === name).map((each) => each.download)
     const deadline = { ...graded.assignment.settings, timeZone: term.settings.timeZone }
     // A later --as-of only tries out the term, when no download could be newer.
-    const early = describeEarlyDownload(all, graded.grades.all, deadline, Math.min(now, term.settings.asOf ?? now))
-    for (const text of [...assumed, ...early]) doubts.set(`${name} ${text}`, { assignment: name, text })
-    for (const line of summary) lines.add(source ? `${name}: ${line}` : line)
+    const early = askAboutEarlyDownload(all, graded.grades.all, deadline, Math.min(now, term.settings.asOf ?? now))
+    messages.push(...[...own, ...early].map((each) => (source || isQuestion(each) ? { ...each, subject: name } : each)))
     if (warning !== undefined) warnings.push(source ? locateError(source, warning) : warning)
   }
-  // With flags, a run only reads one assignment's download.
+  // With flags, a run only reads one assignment's download, so the others keep their questions.
   const others = provisional
     .map(({ assignment }) => assignment.name)
     .filter((name) => name !== downloads[0]?.assignment)
-  const stored = term.settings.hasTermGrade ? [] : (earlier?.settings.doubts ?? [])
-  const kept = stored.filter(({ assignment }) => others.includes(assignment))
-  return { summary: [...lines], warning: warnings[0], doubts: [...kept, ...doubts.values()] }
-}
-
-interface CheckedDownload extends DownloadCheck {
-  readonly assumed: readonly string[]
+  const stored = term.settings.hasTermGrade ? [] : (earlier?.settings.messages ?? [])
+  const kept = stored.filter((each) => isQuestion(each) && others.includes(each.subject ?? ''))
+  return { messages: groupMessages([...kept, ...messages]).flat(), warning: warnings[0] }
 }
 
 function checkDownload(
@@ -62,7 +55,7 @@ function checkDownload(
   { assignment, grades }: GradedAssignment,
   term: StoredTerm,
   earlier: StoredTerm | undefined,
-): CheckedDownload {
+): DownloadCheck {
   const { settings } = assignment
   const { timeZone, rules } = term.settings
   const { findings, labSubmissions } = download
@@ -75,27 +68,25 @@ function checkDownload(
     earlierLabs: download.settings.labs.filter((lab) => !settings.labs.includes(lab)),
     labSubmissions,
     grades,
-    spell: wordingFor(term.settings).spell,
-    remarks: [
-      ...findings.remarks,
-      ...checkTimeProblems(download.timeProblems, grades.all, { ...settings, timeZone, rules }),
-      ...times.summary,
-      ...describeStaleExtensions(settings, timeZone),
-      ...describeOtherWork(download, term),
-    ],
+    spell: spellingFor(term.settings),
   }
   // The summary counts the work in all of the assignment's downloads together.
   const requested = findings.counted.manifests
   const counted = selectLabs(countedLabSubmissions(term), { requested, labsSpecified: true })
-  const skipped = settings.anyway === true ? [...times.serious, ...listSanityQuestions(overview)] : []
+  const failures = listSanityFailures(overview)
+  const lines = [...describeStaleExtensions(settings, timeZone), ...describeOtherWork(download, term)]
   return {
-    summary: summarizeSubmissions({ ...overview, counted }),
-    warning: settings.anyway === true ? undefined : (times.warning ?? runSanityChecks(overview)),
-    assumed: [
-      ...(findings.disputedOwners ?? []),
-      ...(timeZone === undefined ? describeAssumedZone(overview) : []),
-      ...skipped.map(({ message }) => markSkipped(message)),
+    messages: [
+      ...summarizeSubmissions({ ...overview, counted }),
+      ...lines.map((text) => note(text)),
+      ...findings.messages,
+      ...checkTimeProblems(download.timeProblems, grades.all, { ...settings, timeZone, rules }),
+      ...times.messages,
+      ...(timeZone === undefined ? askAboutZone(overview) : []),
+      ...(settings.anyway ? failures : []).map(({ message }) => skip(note(message))),
     ],
+    // An assignment's `anyway` stays in the class file, so only the flag overrules a contradiction.
+    warning: (term.settings.anyway ? undefined : times.warning) ?? (settings.anyway ? undefined : failures[0]),
   }
 }
 
@@ -109,7 +100,7 @@ function describeStaleExtensions({ roster, due }: AssignmentSettings, timeZone: 
 }
 
 function describeOtherWork({ otherWork }: ReadDownload, { settings, labSubmissions }: StoredTerm): string[] {
-  const fix = wordingFor(settings).otherWork
+  const fix = settings.classFile ? `add this download to that lab's "submissions"` : 'add the lab to --labs'
   return [...findUngraded(otherWork, labSubmissions)].map(
     ([lab, names]) => `Not grading the work on ${lab} from ${formatNames(names)}. To count it, ${fix}.`,
   )

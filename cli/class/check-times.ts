@@ -3,10 +3,13 @@ import { fullLine } from '../../shared/safe-text.ts'
 import { inputRequiredError } from '../shared/failure.ts'
 import { formatNames } from '../shared/format-names.ts'
 import type { DownloadCheck } from './class-overview.ts'
+import { topics } from './grades/unclear-uploads.ts'
 import { setTimeOption } from './history/upload-ids.ts'
+import { ask, note, skip, type Message, type Topic } from './messages/message.ts'
 import type { ReadDownload } from './read-download.ts'
 import { nameKey } from './roster/name-keys.ts'
-import { displayName, type Student } from './roster/student.ts'
+import type { TimeProblem } from './roster/roster-times.ts'
+import { displayName } from './roster/student.ts'
 import { isSameMinute } from './roster/timestamps.ts'
 import { isGradable, type LabSubmission } from './submissions/lab-submission.ts'
 import { isFlaggedLate, parsePlatformName } from './submissions/platform-names.ts'
@@ -20,30 +23,65 @@ interface Contradiction {
   readonly wrong: readonly LabSubmission[]
 }
 
-interface TimeCheck extends DownloadCheck {
-  /** The contradictions that a penalty depends on, even if their times are already stored. */
-  readonly serious: readonly Contradiction[]
+const overruleHint = 'If the files are right, grade once with --anyway, and then again without it.'
+const resetHint = 'Then grade once with --reset-times <assignment>.'
+
+const unusedTopic: Topic = {
+  kind: 'unused time',
+  text: "Peerlab isn't using a time that you typed.",
+  fix: 'If it should count, use the option above.',
+  keep: 'To leave it unused',
+  unless: 'no penalty',
 }
 
-/** A contradiction stops the run if it would store a wrong time that a penalty depends on. Otherwise, it's a remark. */
-export function checkTimes(download: ReadDownload, term: StoredTerm, earlier: StoredTerm | undefined): TimeCheck {
+/** A contradiction stops the run if it would store a wrong time. */
+export function checkTimes(download: ReadDownload, term: StoredTerm, earlier: StoredTerm | undefined): DownloadCheck {
   const { labs, late } = download.settings
+  const { timeZone } = term.settings
   const uploads = term.uploads.filter(({ lab }) => labs.includes(lab))
-  const found = [findOtherWorksheet(download), findEarlyLateFlags(download, uploads)].filter(
-    (each) => each !== undefined,
-  )
+  const otherWorksheet = findOtherWorksheet(download)
+  const inOtherZone = download.timeProblems.filter(({ about }) => about === 'zone')
+  const exported = download.labSubmissions.filter((work) => timeOf(work).isExported)
   const isNew = (work: LabSubmission): boolean => !earlier?.uploads.some((each) => isCopy(each, work))
-  const serious = late === null ? [] : found.filter(({ wrong }) => wrong.length > 0)
+  // Even without a penalty, the import's times decide which of the instructor's edits Moodle protects.
+  const serious = [
+    ...[otherWorksheet, findEarlyLateFlags(download, uploads)].filter((each) => each !== undefined),
+    ...(late === null && timeZone === undefined
+      ? []
+      : inOtherZone.map(({ failure: { message, fix = '' } }) => ({ message, fix, wrong: exported }))),
+  ]
   const blocking = serious.find(({ wrong }) => wrong.some(isNew))
   return {
-    serious,
-    summary: [
-      ...found.map(({ message }) => message),
-      ...describeUnusedTimes(download, uploads, term.settings.timeZone),
+    messages: [
+      ...(otherWorksheet ? askAboutWorksheet(otherWorksheet, download) : []),
+      ...(late === null ? [] : inOtherZone.flatMap((problem) => askAboutStatus(problem, download))),
+      ...describeUnusedTimes(download, uploads, timeZone),
     ],
-    warning:
-      blocking && inputRequiredError(blocking.message, `${blocking.fix} If the times are right, use --anyway once.`),
+    warning: blocking && inputRequiredError(blocking.message, `${blocking.fix} ${overruleHint}`),
   }
+}
+
+function askAboutWorksheet({ message, fix }: Contradiction, { settings }: ReadDownload): Message[] {
+  const topic: Topic = {
+    kind: 'other worksheet',
+    text: message,
+    fix: `${fix} ${resetHint}`,
+    keep: 'If both are from the same one',
+    ignores: 'manual grades',
+  }
+  return settings.roster!.map((student) => ask(topic, { student, grades: settings.labs, facts: student.number }))
+}
+
+function askAboutStatus({ student: id, failure }: TimeProblem, { settings }: ReadDownload): Message[] {
+  const student = settings.roster?.find((each) => each.id === id)
+  const topic = {
+    kind: 'status',
+    text: "Moodle's status contradicts a time that a late penalty depends on.",
+    fix: `${failure.fix} ${resetHint}`,
+    keep: 'If the times are right',
+  }
+  if (student === undefined || !student.timeCell?.isExported) return []
+  return [ask(topic, { student, grades: settings.labs, facts: student.handedIn, details: [failure.message] })]
 }
 
 /**
@@ -91,11 +129,12 @@ function findEarlyLateFlags(download: ReadDownload, uploads: readonly LabSubmiss
 }
 
 /** Explains each typed time that no upload of the student or their group has. */
-function describeUnusedTimes(download: ReadDownload, uploads: readonly LabSubmission[], timeZone?: string): string[] {
+function describeUnusedTimes(download: ReadDownload, uploads: readonly LabSubmission[], timeZone?: string): Message[] {
   const roster = download.settings.roster ?? []
   const path = download.labSubmissions[0]?.download
-  const withoutUpload: Student[] = []
-  const lines: string[] = []
+  const { labs: grades } = download.settings
+  const hasUnmatched = uploads.some((work) => work.owners?.length === 0 && !work.isArchived)
+  const messages: Message[] = []
   for (const row of roster) {
     const { handedIn, timeCell, group } = row
     if (handedIn === undefined || timeCell?.isExported) continue
@@ -107,21 +146,31 @@ function describeUnusedTimes(download: ReadDownload, uploads: readonly LabSubmis
     const newest = (listed.length > 0 ? listed : own).toSorted((a, b) => (timeOf(a).at ?? 0) - (timeOf(b).at ?? 0))
     const byLab = new Map(newest.filter(isGradable).map((work) => [work.lab, work]))
     if (byLab.size === 0) {
-      withoutUpload.push(row)
+      // Any upload at all has its own questions, and so has a student whose upload may be an unmatched one.
+      if (shared.length === 0 && !hasUnmatched)
+        messages.push(
+          ask(topics.missing, { student: row, grades, facts: handedIn, details: ['the roster has a time for them'] }),
+        )
       continue
     }
+    if ([...byLab.values()].every((work) => timeOf(work).setWhile !== undefined)) continue
     const options = Array.from(byLab.values(), (work) => setTimeOption(work, handedIn, timeZone))
-    lines.push(
-      `Not using the roster's time for ${fullLine(displayName(row))}, because ${explainUnusedTime(listed)}. ` +
-        `To give it to their latest upload, grade again with ${options.join(' ')}`,
+    const details = [
+      explainUnusedTime(listed),
+      `to give it to their latest upload, grade again with ${options.join(' ')}`,
+    ]
+    const isEarlier = [...byLab.values()].some((work) => handedIn < (timeOf(work).at ?? 0))
+    // If it's later, it may be the time of a resubmission that has yet to be downloaded.
+    const about = { student: row, details }
+    messages.push(
+      isEarlier
+        ? ask(unusedTopic, { ...about, grades: [...byLab.keys()], facts: handedIn })
+        : note(unusedTopic.text, about),
     )
   }
-  if (withoutUpload.length === 0) return lines
-  const names = formatNames(withoutUpload.map(displayName))
-  return [
-    ...lines,
-    `Not using the roster's time for ${names}, who uploaded no work. Check the rows, or download again.`,
-  ]
+  return download.settings.anyway
+    ? messages.map((each) => (each.question?.kind === topics.missing.kind ? skip(each) : each))
+    : messages
 }
 
 function explainUnusedTime(listed: readonly LabSubmission[]): string {

@@ -1,4 +1,5 @@
 import type { CliError } from '../shared/failure.ts'
+import type { Message } from './messages/message.ts'
 import type { Roster } from './roster/roster.ts'
 import type { LabSelection } from './select-labs.ts'
 import type { ClassGrades } from './grades/compute-grades.ts'
@@ -17,14 +18,13 @@ export interface ClassOverview extends AssignmentSettings, DownloadFindings {
 }
 
 export interface DownloadCheck {
-  /** A summary of the submissions that were found, as sentences. */
-  readonly summary: readonly string[]
+  readonly messages: readonly Message[]
   /** Set if a sanity check failed, in which case grading shouldn't start. */
   readonly warning: CliError | undefined
 }
 
 /** What reading a download and its roster turned up, besides the work. */
-export interface DownloadFindings extends Pick<Roster, 'remarks' | 'withoutZone'> {
+export interface DownloadFindings extends Pick<Roster, 'messages'> {
   readonly counted: LabSelection
   readonly labsSpecified: boolean
   /** Files in the download that aren't part of any submission. */
@@ -40,6 +40,4 @@ export interface DownloadFindings extends Pick<Roster, 'remarks' | 'withoutZone'
   /** The offsets from UTC that the deadline and the download's own times are written with, in ms. */
   readonly dueOffsetMs?: number | undefined
   readonly platformOffsetsMs?: readonly number[]
-  /** Lines about the uploads that name other people than those who get them. */
-  readonly disputedOwners?: readonly string[]
 }

@@ -8,7 +8,6 @@ import { ExecutionError, inputRequiredError, UsageError } from '../shared/failur
 import { safeLine } from '../../shared/safe-text.ts'
 import { defaultClassFile, toResultsDirectory } from './class-file/find-class-file.ts'
 import type { StoredTerm } from './term/assignment.ts'
-import { withStoredColumns } from './term/choose-columns.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { displayName, type Student } from './roster/student.ts'
 import { rejectLostDatabase } from './history/lost-database.ts'
@@ -93,13 +92,6 @@ export function editClass(context: Context, out: string | undefined, edit: (lock
   } finally {
     locked.close()
   }
-}
-
-/** Throws if a column on the platform is in question, because new outputs would lack the edits in that column. */
-export function requireColumns(stored: StoredTerm): void {
-  const { question } = withStoredColumns(stored)
-  if (question !== undefined)
-    throw inputRequiredError(question.message, 'Run "npx peerlab class grade" first, and answer that.')
 }
 
 /** Finds a student by ID, or by a name that only one student has. Throws otherwise. */

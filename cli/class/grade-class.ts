@@ -1,12 +1,12 @@
 import { CompilerUnavailable } from '../grading/lab-program.ts'
 import { join } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import { BatchProgress } from '../shared/batch/progress.ts'
 import { isInShard } from '../shared/batch/shard.ts'
 import { exitCodeOf, type StopSignals, type StopReason } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { ExecutionError, exitCodes, UsageError, inputRequiredError } from '../shared/failure.ts'
 import { formatCount, formatNumber } from '../shared/format.ts'
+import type { LabReport } from '../grading/report.ts'
 import type { Key } from '../grading/key.ts'
 import { createSeedLookup } from './assigned-seeds.ts'
 import { lockResults } from './edit-class.ts'
@@ -15,16 +15,17 @@ import { runAll } from './grade-all.ts'
 import { SandboxedGrader, type SubmissionGrader } from './submission-grader.ts'
 import { prepareClassExams } from './exam/prepare-class-exams.ts'
 import type { GradingPlan } from './plan-grading.ts'
-import { printOpenQuestions, printQuestions } from './questions.ts'
+import { ungradedTopic } from './grades/lab-messages.ts'
+import { describeMessages } from './messages/describe.ts'
+import { printNotes, printQuestions } from './messages/print.ts'
 import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
-import type { ClassState } from './history/state.ts'
-import { wordingFor } from './spell-option.ts'
+import { readSnapshot, stateFile, type ClassState } from './history/state.ts'
 import { labAssignments } from './term/assignment.ts'
-import { describeResults, describeSchedule } from './term/describe-term.ts'
-import { listDoubts } from './term/doubts.ts'
+import { describeSchedule } from './term/describe-term.ts'
+import { finalGrades } from './term/final-grades.ts'
 import { holdExams } from './term/hold-exams.ts'
-import { combineGrades } from './term/lab-grades.ts'
-import { listUploaded, writeOutputs } from './write-outputs.ts'
+import { reportFinder } from './term/lab-grades.ts'
+import { listUploaded, printOutcome, writeOutputs } from './write-outputs.ts'
 
 interface GradingOutcome {
   readonly done: number
@@ -41,28 +42,16 @@ export async function gradeClass(
   plan: GradingPlan,
   createGrader: (key: Key | undefined) => SubmissionGrader = (key) => new SandboxedGrader(key),
 ): Promise<void> {
-  try {
-    await runPlan(context, plan, createGrader)
-  } finally {
-    // Even a run that fails or is interrupted leaves a new database, so no later run can give this warning.
-    for (const line of plan.describeLoss?.() ?? []) (plan.dryRun ? context.out : context.err).line(line)
-  }
-}
-
-async function runPlan(context: Context, plan: GradingPlan, createGrader: PendingWork['createGrader']): Promise<void> {
-  const { term } = plan
+  const { term, earlier } = plan
   const { settings } = term
   const names = new Set(settings.submissions.filter((_, i) => isInShard(plan.shard, i)))
   checkShard(plan)
-  for (const line of summaryToPrint(plan)) (plan.dryRun ? context.out : context.err).line(line)
-  if (plan.dryRun) for (const line of describeSchedule(term)) context.out.line(line)
+  if (plan.dryRun) return printDryRun(context, plan)
+  // These come first, because grading can take a while, and they may explain an error.
+  const aboutFiles = describeMessages(settings.messages ?? [], plan.out)
+  printNotes(context.err, aboutFiles, earlier?.history.seenNotes)
   if (plan.warning !== undefined) throw plan.warning
-  // A dry run has no points, so there's nothing to review yet.
-  if (plan.dryRun) {
-    const grades = { ...combineGrades(term, plan.provisional), doubts: listDoubts(term, []) }
-    return printOpenQuestions(context.out, grades, term, plan.out)
-  }
-  printPlan(context, plan, names.size)
+  if (plan.shard.count > 1) context.err.line(`Shard ${settings.shard} has ${formatCount(names.size, 'submissions')}.`)
   const activity = 'while this one was reading the submissions'
   const { state, stop, close } = lockResults(context, plan.out, plan.earlier, activity)
   try {
@@ -73,36 +62,37 @@ async function runPlan(context: Context, plan: GradingPlan, createGrader: Pendin
     state.store({ ...term, uploads: term.uploads.filter(isOwn), labSubmissions: term.labSubmissions.filter(isOwn) })
     const graded = await gradePending(context, plan, state, { labSubmissions, createGrader, stop })
     const isWholeClass = stop.reason === undefined && plan.shard.count === 1
-    const examNotes = isWholeClass ? await holdExams(context, plan, state, stop.signal) : []
+    if (isWholeClass) await holdExams(context, plan, state, stop.signal)
     const outcome = { ...graded, stoppedBy: stop.reason }
     const isComplete = isWholeClass && outcome.stoppedBy === undefined
     const replaceLabs = (): readonly string[] => (plan.replaceGrades ? listUploaded(term) : [])
-    const published = isComplete ? writeOutputs(state, plan.out, { replaceLabs, retimed: plan.retimed }) : undefined
-    for (const line of published?.notes ?? []) context.out.line(line)
-    const results = published?.term.hasTermGrade ? describeResults(published.term, settings.asOf) : []
-    // A run that fails has to say why, even if the last one did.
-    const isRepeat = settings.hasTermGrade && published?.isUnchanged && !process.exitCode
-    for (const line of [...results, ...(isRepeat ? ['No grades have changed.'] : examNotes)]) context.out.line(line)
+    const published = isComplete ? writeOutputs(state, plan.out, { replaceLabs }) : undefined
     report(context, plan, outcome, labSubmissions.length)
     if (plan.oralExams && outcome.stoppedBy === undefined) {
       await prepareClassExams(context, plan, state, { stop, final: published })
     }
-    // A shard defers its questions about ambiguous submissions to `class merge`, so that the instructor is only asked
-    // once.
-    if (published !== undefined) printQuestions(context.err, published.grades, term, plan.out)
+    // A shard leaves its questions to `class merge`, so that the instructor is only asked once.
+    if (published === undefined) return
+    const seenNotes = [...published.seenNotes, ...aboutFiles.map(({ key }) => key)]
+    if (printOutcome(context, { ...published, seenNotes }, plan.out)) process.exitCode ??= exitCodes.checksFailed
   } finally {
     close()
   }
 }
 
-/** A term's summary grows with every assignment, so for the same work we only repeat the remarks. */
-function summaryToPrint(plan: GradingPlan): readonly string[] {
-  const { summary, remarks, earlier, term, labSubmissions, dryRun, warning } = plan
-  if (dryRun || warning || !term.settings.hasTermGrade || summary.length === remarks.length) return summary
-  const known = new Set(earlier?.labSubmissions.map(({ digest }) => digest))
-  const hasNewWork = labSubmissions.some(({ digest }) => !known.has(digest))
-  if (hasNewWork || !isDeepStrictEqual(summary, earlier?.settings.summary)) return summary
-  return ['The notes on your files are the same as in the last run. To see them all, add --dry-run.', ...remarks]
+/** Shows every note and question that the stored results allow, without grading anything. */
+function printDryRun({ out }: Context, plan: GradingPlan): void {
+  const { term, earlier, warning } = plan
+  const { results = new Map<string, LabReport>() } = (earlier && readSnapshot(join(plan.out, stateFile), {})) ?? {}
+  const report = reportFinder(term, { result: (digest = '') => results.get(digest) })
+  const replaceLabs = (): readonly string[] => (plan.replaceGrades ? listUploaded(term) : [])
+  const all = warning === undefined ? finalGrades(term, report, replaceLabs).messages : (term.settings.messages ?? [])
+  const known = all.filter(({ question }) => question?.kind !== ungradedTopic.kind)
+  const entries = describeMessages(known, plan.out)
+  printNotes(out, entries)
+  for (const line of describeSchedule(term)) out.line(line)
+  if (warning !== undefined) throw warning
+  if (printQuestions(out, entries, true)) process.exitCode ??= exitCodes.checksFailed
 }
 
 /** A shard discards other shards' work, so it must not write to another shard's directory. */
@@ -148,11 +138,6 @@ async function gradePending(
     return { manifest, labSubmission, assignedSeeds: seedsOf(manifest, labSubmission), copies }
   })
   const before = labSubmissions.length - ungraded.length
-  if (before > 0) {
-    context.err.line(
-      `Skipping ${formatNumber(before)} of ${formatCount(labSubmissions.length, 'lab submissions')} (already graded and unchanged).`,
-    )
-  }
   const failures: string[] = []
   let done = before
   const progress = new BatchProgress(context, 'lab submissions', () => ({
@@ -179,25 +164,6 @@ async function gradePending(
   return { done, skipped: before, failures }
 }
 
-function printPlan({ err }: Context, plan: GradingPlan, inShard: number): void {
-  const { shard, key } = plan
-  const { labs, roster } = plan.term.settings
-  const shardNote =
-    shard.count === 1 ? '' : `Shard ${shard.number}/${shard.count} has ${formatCount(inShard, 'submissions')}. `
-  err.line(`${shardNote}Labs: ${labs.join(', ') || 'none yet'}.`)
-  if (key === undefined) {
-    const option = wordingFor(plan.term.settings).key
-    err.line(`Running only the public tests, which students can see. Add ${option} to include hidden tests.`)
-  }
-  for (const { id, assignsSeed } of plan.manifests) {
-    if (assignsSeed === true && roster === null && labs.includes(id))
-      err.line(`Accepting any seed in ${id}. Add --roster to require each student's assigned seed.`)
-  }
-  // A run that's killed never reaches the full warning.
-  if (plan.describeLoss !== undefined) err.line("Starting over, because the class's database is missing or empty.")
-  err.line(`Writing results to ${plan.out} (${formatCount(plan.jobs, 'parallel jobs')}).`)
-}
-
 function report(
   { out, err }: Context,
   plan: GradingPlan,
@@ -216,10 +182,11 @@ function report(
     process.exitCode = exitCodeOf(stoppedBy)
     return
   }
+  const unchanged = skipped === 0 ? '' : `, and skipped ${formatNumber(skipped)} unchanged`
   const summary =
     skipped > 0 && skipped === parts
       ? 'Nothing new to grade.'
-      : `Graded ${formatCount(done - skipped, 'lab submissions')}.`
+      : `Graded ${formatCount(done - skipped, 'lab submissions')}${unchanged}.`
   if (plan.shard.count > 1) {
     out.line(`${summary} When every shard has finished, run: npx peerlab class merge <dirs...> --out <dir>`)
   } else {

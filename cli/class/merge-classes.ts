@@ -9,18 +9,17 @@ import { toResultsDirectory } from './class-file/find-class-file.ts'
 import { lockResults } from './edit-class.ts'
 import { oralSheets, saveOralSheet } from './exam/oral-exams.ts'
 import { printExamPaths } from './exam/prepare-class-exams.ts'
-import { historyNotes } from './history/history-notes.ts'
-import { prepareLossWarning } from './history/lost-database.ts'
+import { describeHistory } from './history/history-notes.ts'
+import { rejectLostDatabase } from './history/lost-database.ts'
 import { readStoredClass, stateFile, type ClassState, type Results } from './history/state.ts'
 import { declareFromShards } from './merge/declare-from-shards.ts'
 import { mergeManualGrades } from './merge/merge-manual-grades.ts'
 import { findNewSheets, storeOf } from './merge/merge-sheets.ts'
 import { combineShards, isClassCopy, readShard, type Shard } from './merge/read-shards.ts'
-import { printQuestions } from './questions.ts'
 import type { StoredTerm } from './term/assignment.ts'
-import { buildTerm, type BuiltTerm } from './term/build-term.ts'
+import { buildTerm } from './term/build-term.ts'
 import { chooseColumns } from './term/choose-columns.ts'
-import { listUploaded, writeOutputs } from './write-outputs.ts'
+import { listUploaded, printOutcome, writeOutputs } from './write-outputs.ts'
 
 export interface MergeRequest {
   readonly folders: readonly string[]
@@ -30,13 +29,13 @@ export interface MergeRequest {
 
 /** The merged class, before it has the directories' manual grades. */
 interface Base {
-  readonly term: Pick<BuiltTerm, keyof StoredTerm | 'kept'>
+  readonly term: StoredTerm
   /** The directories whose grading results to add. */
   readonly graded: readonly Shard[]
   /** What was merged, as in "4 lab submissions from 2 shards". */
   readonly summary: string
-  /** Sentences for the instructor. */
-  readonly remarks: readonly string[]
+  /** What to do next. */
+  readonly advice: readonly string[]
 }
 
 /** Implements `peerlab class merge`. It validates every directory before it writes anything. */
@@ -63,34 +62,32 @@ export function mergeClasses(context: Context, request: MergeRequest): void {
   }
   const shards = folders.map(readShard)
   const earlier = readStoredClass(target)
+  if (earlier === undefined) rejectLostDatabase(join(target, stateFile))
   const areCopies = shards.every((shard) => isClassCopy(shard) && !isLaterRun(shard, earlier))
   const base = areCopies ? continueClass(earlier, shards, out) : addShards(earlier, shards, target)
   const own = earlier === undefined ? [] : [{ folder: out, stored: base.term }]
   const merged = mergeManualGrades(base.term, [...own, ...shards])
   const sheets = findNewSheets(target, folders)
-  const describeLoss = earlier === undefined ? prepareLossWarning(join(target, stateFile)) : undefined
   const { state, close } = lockResults(context, target, earlier, 'during the merge')
   try {
     for (const found of sheets) storeOf({ ...found, out: target }).add(found.sheet)
     state.store(merged, latestResults(base.graded, state))
     for (const sheet of folders.flatMap((folder) => oralSheets(folder).all())) saveOralSheet(target, sheet)
-    for (const line of base.remarks) context.err.line(line)
-    const { grades, notes } = writeOutputs(state, target, {
+    const outputs = writeOutputs(state, target, {
       replaceLabs: (id) => [
         ...(request.replaceGrades === true ? listUploaded(merged) : []),
         ...newManualLabs(id, base.term, merged),
       ],
     })
-    for (const line of notes) context.out.line(line)
     context.out.line(`Merged ${base.summary}. To see the results, open ${join(target, 'index.html')}`)
+    for (const line of base.advice) context.out.line(line)
     if (!areCopies && merged.assignments.some(({ kind }) => kind === 'exam'))
       context.out.line('To update the exams, grade the class file into these results, without --shard.')
     printExamPaths(context, state, target)
     reportMissingExams(context, shards)
-    printQuestions(context.err, grades, base.term, target)
+    if (printOutcome(context, outputs, target)) process.exitCode ??= exitCodes.checksFailed
   } finally {
     close()
-    for (const line of describeLoss?.() ?? []) context.err.line(line)
   }
 }
 
@@ -105,35 +102,34 @@ function isLaterRun({ stored: { settings } }: Shard, earlier: StoredTerm | undef
 function continueClass(earlier: StoredTerm | undefined, copies: readonly Shard[], out: string): Base {
   const summary = `the manual grades and exam sheets from ${formatNames(copies.map(({ folder }) => folder))}`
   if (earlier !== undefined) {
-    const remarks = [
-      'Taking only manual grades and exam sheets. Repeat any "class withdraw" or "class regrade" from the copies here.',
+    const advice = [
+      'Repeat any "class answer", "class withdraw", or "class regrade" from the copies here.',
       'To add their downloads, grades, or answers, copy those files and grade the class again.',
     ]
-    return { term: { ...earlier, kept: [] }, graded: [], summary, remarks }
+    return { term: earlier, graded: [], summary, advice }
   }
   combineShards(copies)
   const { stored } = copies[0]!
-  const term = { ...stored, history: { ...stored.history, written: [], fileHashes: {} }, kept: [] }
+  const term = { ...stored, history: { ...stored.history, written: [], fileHashes: {} } }
   const next = `To continue with the merged results, set "${yamlEntry('out', resolve(out))}" in your class file.`
-  return { term, graded: copies.slice(0, 1), summary, remarks: [next] }
+  return { term, graded: copies.slice(0, 1), summary, advice: [next] }
 }
 
 function addShards(earlier: StoredTerm | undefined, shards: readonly Shard[], target: string): Base {
   const combined = combineShards(shards)
   const declaration = declareFromShards(combined, earlier, target)
-  // The shards don't store the class's export if "termRoster" has taken its place.
-  const classExport = combined.settings.sheet?.file === undefined ? combined.settings.sheet : undefined
-  const { term, question, remarks } = chooseColumns(buildTerm(declaration), declaration.earlier, classExport)
+  const { term, question, messages } = chooseColumns(buildTerm(declaration), declaration.earlier)
   if (question !== undefined)
     throw inputRequiredError(
       question.message,
       `${question.fix}\nThen grade every shard again with that, and merge them.`,
     )
+  const all = [...(term.settings.messages ?? []), ...describeHistory(term), ...declaration.messages, ...messages]
   return {
-    term,
+    term: { ...term, settings: { ...term.settings, messages: all } },
     graded: shards,
     summary: `${formatCount(combined.work.length, 'lab submissions')} from ${formatCount(shards.length, 'shards')}`,
-    remarks: [...historyNotes(term, target), ...declaration.remarks, ...remarks],
+    advice: [],
   }
 }
 

@@ -9,17 +9,17 @@ import { UsageError } from '../shared/failure.ts'
 import { createSeedLookup } from './assigned-seeds.ts'
 import { checkDownloads } from './check-download.ts'
 import { declareFromFile } from './class-file/declare-from-file.ts'
-import { describeUploads } from './class-file/describe-uploads.ts'
 import { findClassFile } from './class-file/find-class-file.ts'
 import { checkMovedResults } from './class-file/moved-results.ts'
 import type { ClassFile } from './class-file/read-class-file.ts'
 import type { DownloadCheck } from './class-overview.ts'
 import type { CompareOptions } from './compare-candidates.ts'
 import { declareFromFlags } from './flags/declare-from-flags.ts'
-import { parseTimeEdits, TimeEditor, type RetimedLab } from './history/edit-times.ts'
-import { historyNotes } from './history/history-notes.ts'
-import { prepareLossWarning } from './history/lost-database.ts'
+import { parseTimeEdits, TimeEditor } from './history/edit-times.ts'
+import { describeHistory } from './history/history-notes.ts'
+import { rejectLostDatabase } from './history/lost-database.ts'
 import { readStoredClass, stateFile } from './history/state.ts'
+import { note } from './messages/message.ts'
 import { parseDateOption } from './parse-options.ts'
 import type { GradingRequest } from './grade-options.ts'
 import { graderDigest, gradingDigest, SandboxedGrader } from './submission-grader.ts'
@@ -28,11 +28,12 @@ import type { StoredTerm } from './term/assignment.ts'
 import { buildTerm, type BuiltTerm } from './term/build-term.ts'
 import { chooseColumns } from './term/choose-columns.ts'
 import type { DeclaredSettings, GradingDeclaration } from './term/declaration.ts'
-import { countedLabSubmissions, gradeAssignments, type GradedAssignment } from './term/lab-grades.ts'
-import { wordingFor } from './spell-option.ts'
+import { describeImports } from './term/describe-imports.ts'
+import { countedLabSubmissions, gradeAssignments } from './term/lab-grades.ts'
+import { spellingFor } from './spell-option.ts'
 
 /** Everything that `class grade` needs in order to run. */
-export interface GradingPlan extends RunOptions, DownloadCheck, Pick<GradingDeclaration, 'answers' | 'remarks'> {
+export interface GradingPlan extends RunOptions, Pick<DownloadCheck, 'warning'>, Pick<GradingDeclaration, 'answers'> {
   /** The class that was in the results directory when this plan was made. */
   readonly earlier: StoredTerm | undefined
   /** The class with this run's assignments and downloads. */
@@ -41,12 +42,7 @@ export interface GradingPlan extends RunOptions, DownloadCheck, Pick<GradingDecl
   readonly manifests: readonly Manifest[]
   /** The work that counts toward grades, from this run's downloads or earlier ones. */
   readonly labSubmissions: readonly LabSubmission[]
-  /** Grades that have each student's submission and lateness, but no points yet. */
-  readonly provisional: readonly GradedAssignment[]
-  readonly retimed: readonly RetimedLab[]
   readonly key: Key | undefined
-  /** Set if the class has lost its database. Returns the warning to print at the end of the run. */
-  readonly describeLoss: (() => string[]) | undefined
 }
 
 /** The validated options that say how to run, rather than what to grade. */
@@ -75,6 +71,7 @@ export async function planGrading(
   const options = parseRunOptions(request, file)
   const { out, dryRun, jobs, shard } = options
   const earlier = out === '' ? undefined : readStoredClass(resolve(out))
+  if (earlier === undefined && out !== '') rejectLostDatabase(resolve(out, stateFile))
   if (file !== undefined && request.out === undefined) checkMovedResults(file)
   const revisions = { ...revisionsOf(earlier?.settings), ...file?.revisions, ...parseRevision(request.revision) }
   const compare = dryRun ? undefined : { createGrader, onStart, jobs, shard, earlier: earlier?.labSubmissions ?? [] }
@@ -82,7 +79,7 @@ export async function planGrading(
   const declaration = await (file === undefined ? declareFromFlags(request, run) : declareFromFile(file, run))
 
   const { key, answers, dateOrder: order } = declaration
-  const { spell } = wordingFor(declaration.settings)
+  const spell = spellingFor(declaration.settings)
   // A deadline has passed as of its own date and time, so --as-of is read in the same way.
   const dates = { zone: declaration.settings.timeZone, order, spell, isDeadline: true }
   const settings: DeclaredSettings = {
@@ -90,6 +87,7 @@ export async function planGrading(
     revisions,
     oralExams: options.oralExams,
     asOf: parseDateOption('--as-of', request.asOf, dates) ?? now,
+    readAt: now,
     gradedWith: { grader: graderDigest(), key: key?.id ?? null },
     shard: `${shard.number}/${shard.count}`,
     ...(run.anyway && { anyway: true }),
@@ -102,36 +100,46 @@ export async function planGrading(
   const { term, question, ...chosen } = chooseColumns(
     { ...built, labSubmissions: withDigests(built, manifests) },
     declaration.earlier,
-    declaration.classExport,
+    declaration.otherExports,
   )
-  const remarks = [...declaration.remarks, ...chosen.remarks, ...timeEditor.describe()]
   const provisional = gradeAssignments(term, () => undefined)
-  const { doubts, ...check } = checkDownloads(declaration, term, provisional, now)
-  const summary = [
-    ...check.summary,
-    ...(declaration.notices ?? []),
-    ...historyNotes(term, out),
-    ...remarks,
-    ...describeUploads(term),
+  const check = checkDownloads(declaration, term, provisional, now)
+  const notes = [
+    ...timeEditor.describe(),
     ...describeOldRevisions(manifests, (choice) => spell('revision', choice)),
+    ...describeTests(term, manifests, key),
+  ]
+  const messages = [
+    ...check.messages,
+    ...describeHistory(term),
+    ...declaration.messages,
+    ...chosen.messages,
+    ...describeImports(term),
+    ...notes.map((text) => note(text)),
   ]
   return {
     ...options,
     out: resolve(out),
     earlier,
-    term: { ...term, settings: { ...term.settings, summary, ...(doubts.length > 0 && { doubts }) } },
+    term: { ...term, settings: { ...term.settings, messages } },
     manifests,
     labSubmissions: countedLabSubmissions(term),
-    provisional,
-    retimed: timeEditor.listRetimed(term),
     key,
     answers,
-    remarks,
-    summary,
-    describeLoss: earlier === undefined && out !== '' ? prepareLossWarning(resolve(out, stateFile)) : undefined,
     // A shard in a new directory doesn't know the class's columns, so `class merge` asks about them.
     warning: check.warning ?? (shard.count === 1 ? question : undefined),
   }
+}
+
+function describeTests({ settings }: StoredTerm, manifests: readonly Manifest[], key: Key | undefined): string[] {
+  const seeded = manifests.filter(({ assignsSeed }) => assignsSeed === true && settings.roster === null)
+  const option = settings.classFile === undefined ? '--key' : 'a "key"'
+  return [
+    ...(key === undefined
+      ? [`Running only the public tests, which students can see. Add ${option} to include hidden tests.`]
+      : []),
+    ...seeded.map(({ id }) => `Accepting any seed in ${id}. Add --roster to require each student's assigned seed.`),
+  ]
 }
 
 /** Gives the work that counts the key of its result. Work whose file hasn't been chosen must not find one. */

@@ -11,7 +11,7 @@ import { hasOffset, offsetOf, type DateOptions } from './roster/timestamps.ts'
 import type { Roster } from './roster/roster.ts'
 import type { TimeProblem } from './roster/roster-times.ts'
 import { doubtSimilarNames } from './submissions/contested-names.ts'
-import { describeDisputedOwners } from './submissions/disputed-owners.ts'
+import { askAboutOwners } from './submissions/disputed-owners.ts'
 import { findSubmissions, matchPeople, type Submission } from './submissions/find-submissions.ts'
 import { hashUpload, toOwner, uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { findOtherWork, type OtherWork } from './submissions/other-work.ts'
@@ -104,12 +104,13 @@ export async function readDownload(path: string, options: DownloadOptions): Prom
     findings: {
       counted,
       labsSpecified,
-      remarks: roster?.remarks ?? [],
-      withoutZone: roster?.withoutZone ?? 0,
+      messages: [
+        ...(roster?.messages ?? []),
+        ...(roster && byName ? askAboutOwners(fromStudents, byName, roster, settings.labs) : []),
+      ],
       lacksZone: zone === undefined && (roster?.lacksZone === true || hasLocalTimes),
       dueOffsetMs: options.dueOffsetMs,
       platformOffsetsMs: [...new Set(fromStudents.flatMap(({ submittedAt = '' }) => offsetOf(submittedAt) ?? []))],
-      disputedOwners: roster && byName ? describeDisputedOwners(fromStudents, byName, roster) : [],
       notRead: found.notRead.map(({ name }) => name),
       drafts: found.drafts,
       flaggedLate: fromStudents.filter(({ isLate }) => isLate).map(({ name }) => name),

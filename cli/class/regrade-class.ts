@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { lockGradedClass, requireColumns } from './edit-class.ts'
+import { lockGradedClass } from './edit-class.ts'
+import { requireColumns } from '../migrations/class-columns.ts'
 import { BatchProgress } from '../shared/batch/progress.ts'
 import { parseCount } from '../shared/batch/parse-count.ts'
 import { exitCodeOf } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
-import { ExecutionError, UsageError } from '../shared/failure.ts'
+import { ExecutionError, exitCodes, UsageError } from '../shared/failure.ts'
 import { columns, formatCount } from '../shared/format.ts'
 import { csvRows } from '../shared/csv-cells.ts'
 import { fullLine } from '../../shared/safe-text.ts'
@@ -18,9 +19,8 @@ import { createSeedLookup } from './assigned-seeds.ts'
 import { runAll } from './grade-all.ts'
 import { SandboxedGrader, type SubmissionGrader } from './submission-grader.ts'
 import { parseLabList } from './parse-options.ts'
-import { printQuestions } from './questions.ts'
 import type { ClassSettings } from './grades/class-settings.ts'
-import { writeOutputs } from './write-outputs.ts'
+import { printOutcome, writeOutputs } from './write-outputs.ts'
 import { countedLabSubmissions } from './term/lab-grades.ts'
 import { readClassFile } from './class-file/read-class-file.ts'
 
@@ -98,10 +98,9 @@ export async function regradeClass(
     state.store(stored, results)
     const sorted = changes.sort((a, b) => (a.submission < b.submission ? -1 : 1))
     const file = `regrade-${manifest.id}-${task}.csv`
-    const { grades, notes } = writeOutputs(state, out, { extraFiles: new Map([[file, changesCsv(sorted)]]) })
+    const outputs = writeOutputs(state, out, { extraFiles: new Map([[file, changesCsv(sorted)]]) })
     printChanges(context, sorted, `${manifest.id}/${task}`, join(out, file))
-    for (const line of notes) context.out.line(line)
-    if (settings.shard === '1/1') printQuestions(context.err, grades, { ...stored, kept: [] }, out)
+    if (settings.shard === '1/1' && printOutcome(context, outputs, out)) process.exitCode ??= exitCodes.checksFailed
   } finally {
     close()
   }

@@ -1,16 +1,19 @@
 import { basename, dirname, join, resolve } from 'node:path'
 import { safeLine } from '../../shared/safe-text.ts'
+import { Lock } from '../shared/batch/lock.ts'
 import type { Context } from '../shared/context.ts'
 import { UsageError } from '../shared/failure.ts'
 import { editClass } from './edit-class.ts'
 import { backUpClass, copyOralSheets } from './history/backups.ts'
-import { restoreCommand } from './history/database-errors.ts'
-import type { ClassHistory } from './history/history.ts'
-import { stateFile, type ClassSnapshot } from './history/state.ts'
-import { pairClasses } from './restore/class-pair.ts'
+import { DamagedDatabase, restoreCommand } from './history/database-errors.ts'
+import { noHistory, type ClassHistory } from './history/history.ts'
+import { readSnapshot, stateFile, type ClassSnapshot } from './history/state.ts'
+import { printNotes, printQuestions } from './messages/print.ts'
+import { pairClasses, type ClassPair } from './restore/class-pair.ts'
 import { compareResults } from './restore/compare-settings.ts'
 import { describeRestore } from './restore/describe-restore.ts'
-import { explainDamage, readBackup, readCurrentClass } from './restore/read-databases.ts'
+import { readBackup, replaceLostDatabase } from './restore/read-databases.ts'
+import { listStudents } from './roster/student.ts'
 import { writeOutputs, type OutputResult } from './write-outputs.ts'
 
 /**
@@ -29,45 +32,89 @@ export function restore(context: Context, path: string): void {
     )
   }
   try {
-    replaceClass(context, folder, backup, saved)
+    const current = readSnapshot(join(folder, stateFile), { directory: folder })
+    if (current !== undefined) return replaceClass(context, folder, backup, saved, current)
   } catch (error) {
-    throw explainDamage(error, backup, folder)
+    // Some damage only shows in a write.
+    if (!(error instanceof DamagedDatabase)) throw error
   }
+  recoverClass(context, folder, backup)
 }
 
-function replaceClass(context: Context, folder: string, backup: string, saved: ClassSnapshot): void {
+function recoverClass(context: Context, folder: string, backup: string): void {
   const { out } = context
-  const { results } = readCurrentClass(folder)
+  const lock = Lock.acquire(join(folder, stateFile), { operation: 'grading', onLost: () => undefined })
+  try {
+    const kept = replaceLostDatabase(backup, folder)
+    if (kept !== undefined) out.line(`Kept the damaged database as ${kept}`)
+    copyOralSheets(backup, folder)
+  } finally {
+    lock.release()
+  }
+  out.line(`Restored the class's database from ${backup}. Save gradebook.csv, grade again, and compare the two.`)
+  out.line(
+    "Peerlab can't list what you changed after this backup, so check your manual grades and times, and repeat any later withdrawal.",
+  )
+  out.line("Any grade that you've imported since will look like your own edit on the platform.")
+}
+
+function replaceClass(
+  context: Context,
+  folder: string,
+  backup: string,
+  saved: ClassSnapshot,
+  { results }: ClassSnapshot,
+): void {
+  const { out } = context
   editClass(context, folder, ({ state, stored }) => {
     const replaced = backUpClass(folder, 'restore')
-    state.store({ ...saved.term, history: withLaterOutputs(saved.term.history, stored.history) }, saved.results)
+    const classes = pairClasses(folder, stored, saved.term)
+    state.store({ ...saved.term, history: withLaterOutputs(classes) }, saved.results)
     let outputs: OutputResult | undefined
     try {
       copyOralSheets(backup, folder)
-      outputs = writeOutputs(state, folder)
+      outputs = writeOutputs(state, folder, { listsUploads: false })
     } finally {
       // The class has been replaced, so this is the only chance to list what that took back.
       const outcome = outputs
         ? 'and updated the gradebooks, summary, and reports.'
         : "but couldn't update its files. Save this output, fix the error below, and restore again before you follow it."
       out.line(`Restored the class from ${backup}, ${outcome}`)
-      const classes = pairClasses(folder, stored, saved.term)
       const regrades = compareResults(classes, results, saved.results)
-      const { notes = [], hasImportFiles = false } = outputs ?? {}
-      for (const line of [...notes, ...describeRestore(classes, regrades, hasImportFiles)]) out.line(line)
+      if (outputs !== undefined) printNotes(out, outputs.entries, outputs.seenNotes)
+      for (const line of describeRestore(classes, regrades, Boolean(outputs?.imports.length))) out.line(line)
       out.line('The class as it was before this restore is in a new backup. To go back to it, run:')
       out.line(`  ${restoreCommand(replaced)}`)
+      printQuestions(context.err, outputs?.entries ?? [])
     }
   })
 }
 
 /** If we forgot the files and platform grades that we've written since, they'd look like the instructor's edits. */
-function withLaterOutputs(saved: ClassHistory, current: ClassHistory): ClassHistory {
-  const { written, fileHashes, letterScales = [] } = current
-  const latest = new Map(current.students)
-  const students = saved.students.map(([id, before]) => {
-    const { score, labScores, maxima = {}, exported, comments } = latest.get(id) ?? before
-    return [id, { ...before, score, labScores, maxima, comments, exported: [...before.exported, ...exported] }] as const
+function withLaterOutputs({ current, saved, followStudent }: ClassPair): ClassHistory {
+  const { written, fileHashes, letterScales = [] } = current.history
+  const latest = new Map(current.history.students)
+  const currentIds = new Map(listStudents(saved.settings).map((student) => [student.id, followStudent(student).id]))
+  const students = saved.history.students.map(([id, before]) => {
+    const { score, labScores, maxima = {}, exported } = latest.get(currentIds.get(id) ?? id) ?? before
+    return [id, { ...before, score, labScores, maxima, exported: [...before.exported, ...exported] }] as const
   })
-  return { ...saved, written, fileHashes, letterScales, students }
+  // Those who joined after the backup get their records back once a run reads the roster again.
+  const known = new Set([...currentIds.values(), ...saved.history.formerStudents.map(({ student }) => student.id)])
+  const joined = listStudents(current.settings).filter(({ id }) => !known.has(id))
+  const records = joined.map((student) => ({
+    student,
+    manualGrades: [],
+    history: { ...noHistory, exported: latest.get(student.id)?.exported ?? [] },
+  }))
+  const formerStudents = [...saved.history.formerStudents, ...records]
+  return {
+    ...saved.history,
+    written,
+    fileHashes,
+    letterScales,
+    announced: undefined,
+    students,
+    formerStudents,
+  }
 }

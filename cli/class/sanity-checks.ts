@@ -9,20 +9,14 @@ import { contentHash } from './submissions/lab-submission.ts'
 
 const anywayHint = 'To continue anyway, use --anyway.'
 
-/** Returns the first of {@link listSanityQuestions}. */
-export function runSanityChecks(overview: ClassOverview): CliError | undefined {
-  return listSanityQuestions(overview)[0]
-}
-
 /** Returns questions for the instructor if the input looks so wrong that many grades would be meaningless. */
-export function listSanityQuestions(overview: ClassOverview): CliError[] {
+export function listSanityFailures(overview: ClassOverview): CliError[] {
   return [
     checkUnmatched,
     checkNoWork,
     checkUncommonLabs,
     checkSharedColumn,
     checkGroupsAreTeams,
-    checkFileDates,
     checkTimeZone,
     checkLateFlags,
   ].flatMap((check) => check(overview) ?? [])
@@ -111,18 +105,6 @@ function checkGroupsAreTeams({ roster, owners = [], labSubmissions, spell }: Cla
   return inputRequiredError(
     `In most groups, such as "${safeLine(suspects[0]!, 60)}", members submitted different work, but only the best submission would count.`,
     `Correct the groups. If they're the roster's and aren't teams, ignore them with ${spell('columns', { group: '' })}. ${anywayHint}`,
-  )
-}
-
-function checkFileDates({ late, grades }: ClassOverview): CliError | undefined {
-  if (late === null) return undefined
-  const submitted = grades.all.filter(({ submission }) => submission !== null)
-  const lateByFiles = submitted.filter(({ handedInFrom, late: lateMs }) => handedInFrom === 'files' && lateMs > 0)
-  if (lateByFiles.length <= submitted.length / 2) return undefined
-  return inputRequiredError(
-    `${formatNumber(lateByFiles.length)} of ${formatCount(submitted.length, 'students')} would be late based on ` +
-      'their file dates, but downloading or copying a file can change its date.',
-    `Add a "handed_in" column to the roster, or apply late penalties on your platform instead. ${anywayHint}`,
   )
 }
 

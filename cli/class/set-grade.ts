@@ -1,3 +1,4 @@
+import { requireColumns } from '../migrations/class-columns.ts'
 import type { Context } from '../shared/context.ts'
 import { UsageError } from '../shared/failure.ts'
 import { formatArgument, formatNumber } from '../shared/format.ts'
@@ -5,10 +6,10 @@ import { fullLine, safeLine } from '../../shared/safe-text.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
 import { maxPoints } from '../grading/lab/manifest.ts'
 import { parseDecimal } from './class-file/values.ts'
-import { editClass, findStudent, requireColumns } from './edit-class.ts'
+import { editClass, findStudent } from './edit-class.ts'
 import { onScale } from './grades/student-grade.ts'
 import { applyManualEdit } from './history/manual-edits.ts'
-import { writeOutputs } from './write-outputs.ts'
+import { printOutcome, writeOutputs } from './write-outputs.ts'
 import { displayName, listStudents } from './roster/student.ts'
 import type { StoredTerm } from './term/assignment.ts'
 import { formatTermGrade } from './term/term-results.ts'
@@ -58,11 +59,12 @@ export function setManualGrade(context: Context, request: SetGradeRequest, now =
     const grade =
       points === undefined ? undefined : { ...edit, points, outOf: target.max, why: requireReason(request.why), at }
     const replaced = stored.manualGrades.find((each) => each.student === student.id && each.lab === lab)
-    if (grade !== undefined || replaced !== undefined)
-      state.store(applyManualEdit(stored, { ...edit, grade, times: [at] }))
-    const { grades, term, rows, notes } = writeOutputs(state, folder, {
+    const isEdit = grade !== undefined || replaced !== undefined
+    const result = writeOutputs(state, folder, {
+      edited: isEdit ? applyManualEdit(stored, { ...edit, grade, times: [at] }) : stored,
       replaceLabs: (id) => (id === student.id && points !== undefined ? [lab] : []),
     })
+    const { grades, term, rows } = result
     const index = rows.findIndex((row) => row.student.id === student.id)
     const score = rows[index]?.score ?? null
     const pointsTotal = score === null ? undefined : `${formatNumber(score)} of ${grades.all[index]?.max} points`
@@ -76,8 +78,7 @@ export function setManualGrade(context: Context, request: SetGradeRequest, now =
         `That discards the earlier manual grade of ${formatNumber(before)}, with the reason "${fullLine(why)}".`,
       )
     }
-    for (const line of notes) output.line(line)
-    output.line(`Updated the gradebooks, summary, and student report in ${folder}.`)
+    printOutcome(context, result, folder)
   })
 }
 

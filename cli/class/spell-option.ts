@@ -32,24 +32,6 @@ export function yamlEntry(key: string, value: OptionValue): string {
   return `${key}: ${stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()}`
 }
 
-/** How messages refer to the places where the instructor declares a class. */
-export interface Wording {
-  readonly spell: SpellOption
-  readonly key: string
-  readonly labs: string
-  /** How to count a download's work on a lab that it isn't being graded for. */
-  readonly otherWork: string
-}
-
-const flagWording: Wording = { spell: asFlag, key: '--key', labs: '--labs', otherWork: 'add the lab to --labs' }
-
-const fileWording: Wording = {
-  spell: asKey,
-  key: 'a "key"',
-  labs: 'an assignment',
-  otherWork: `add this download to the "submissions" of that lab's assignment`,
-}
-
-export function wordingFor({ classFile }: { readonly classFile?: string | undefined }): Wording {
-  return classFile === undefined ? flagWording : fileWording
+export function spellingFor({ classFile }: { readonly classFile?: string | undefined }): SpellOption {
+  return classFile === undefined ? asFlag : asKey
 }

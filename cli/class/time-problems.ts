@@ -3,21 +3,23 @@ import { formatNumber } from '../shared/format.ts'
 import type { ClassSettings } from './grades/class-settings.ts'
 import { measureLateness } from './grades/lateness.ts'
 import type { StudentGrade } from './grades/student-grade.ts'
+import { note, type Message } from './messages/message.ts'
 import type { TimeProblem } from './roster/roster-times.ts'
 
 type Settings = Pick<ClassSettings, 'due' | 'late' | 'timeZone' | 'owners' | 'rules'>
 
 /**
  * Throws if a grade depends on a time, deadline, or status that we couldn't interpret. Not even --anyway skips this, because
- * there's no safe default. Otherwise, returns remarks about the problems that don't matter.
+ * there's no safe default. Otherwise, returns notes about the problems that don't matter.
  */
 export function checkTimeProblems(
   problems: readonly TimeProblem[],
   grades: readonly StudentGrade[],
   settings: Settings,
-): string[] {
+): Message[] {
   const byStudent = new Map(grades.map((grade) => [grade.student.id, grade]))
-  const blocking = problems.filter((problem) => {
+  const unreadable = problems.filter(({ about }) => about !== 'zone')
+  const blocking = unreadable.filter((problem) => {
     const grade = problem.student === undefined ? undefined : byStudent.get(problem.student)
     return problem.about === 'column'
       ? settings.late !== null
@@ -28,10 +30,9 @@ export function checkTimeProblems(
     throw new CliError(exitCode, summaryOf(blocking), fix)
   }
   // The note on a file's unread columns covers the rest.
-  const unnamed = problems.filter(({ suspected }) => suspected === undefined)
-  return [...Map.groupBy(unnamed, ({ about }) => about === 'status')].map(
-    ([isStatus, group]) =>
-      `${summaryOf(group)} ${isStatus ? 'Grading continues without it.' : 'No grade depends on this.'}`,
+  const unnamed = unreadable.filter(({ suspected }) => suspected === undefined)
+  return [...Map.groupBy(unnamed, ({ about }) => about === 'status')].map(([isStatus, group]) =>
+    note(`${summaryOf(group)} ${isStatus ? 'Grading continues without it.' : 'No grade depends on this.'}`),
   )
 }
 

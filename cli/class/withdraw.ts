@@ -1,9 +1,10 @@
+import { requireColumns } from '../migrations/class-columns.ts'
 import type { Context } from '../shared/context.ts'
 import { UsageError } from '../shared/failure.ts'
 import { formatNumber } from '../shared/format.ts'
 import { safeLine } from '../../shared/safe-text.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
-import { editClass, findStudent, requireColumns } from './edit-class.ts'
+import { editClass, findStudent } from './edit-class.ts'
 import { discardOralSheets } from './exam/oral-exams.ts'
 import { formatNames } from '../shared/format-names.ts'
 import { findOwnership, indexSubmissions } from './grades/ownership.ts'
@@ -11,7 +12,7 @@ import { backUpClass, findReusableBackup, markReusable } from './history/backups
 import { restoreCommand } from './history/database-errors.ts'
 import { withoutUpload, type StoredWork } from './history/remove-upload.ts'
 import { uploadId } from './history/upload-ids.ts'
-import { writeOutputs } from './write-outputs.ts'
+import { printOutcome, writeOutputs } from './write-outputs.ts'
 import { identityKey } from './roster/identity.ts'
 import { listStudents } from './roster/student.ts'
 import { contentHash, uploadName, type LabSubmission } from './submissions/lab-submission.ts'
@@ -65,19 +66,15 @@ export function withdraw(context: Context, request: WithdrawRequest): void {
     state.store(rest)
     state.discardUnusedResults()
     discardOralSheets(folder, selection.work, hash)
-    const { notes } = writeOutputs(state, folder, { isWithdrawal: true })
+    const result = writeOutputs(state, folder)
     markReusable(backup, folder)
 
     out.line(summary)
     for (const [id, { score }] of departed) {
       if (score !== null) out.line(`  ${safeLine(id, 100)}: ${formatNumber(score)} → not in the gradebook`)
     }
-    for (const line of [...notes, nextStep]) out.line(line)
-    if (labAssignments(rest).some((assignment) => assignment.settings.sheet !== undefined))
-      out.line(
-        "This doesn't change a grade that's already on the platform. " +
-          'Import the new gradebook, or if the student has no work left, use "npx peerlab class set".',
-      )
+    out.line(nextStep)
+    printOutcome(context, result, folder)
   })
 }
 

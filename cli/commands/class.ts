@@ -1,6 +1,7 @@
 import { UsageError } from '../shared/failure.ts'
 import type { Context } from '../shared/context.ts'
 import type { NewClassRequest } from '../setup/student-repo/new-class.ts'
+import type { AnswerRequest } from '../class/answer-question.ts'
 import type { InitRequest } from '../class/class-file/init-class.ts'
 import type { SeedsRequest } from '../class/list-seeds.ts'
 import type { MergeRequest } from '../class/merge-classes.ts'
@@ -27,6 +28,7 @@ export function classCommand(context: Context): Command {
   group.addCommand(initCommand(context))
   group.addCommand(seedsCommand(context))
   group.addCommand(gradeCommand(context))
+  group.addCommand(answerCommand(context))
   group.addCommand(setCommand(context))
   group.addCommand(withdrawCommand(context))
   group.addCommand(restoreCommand(context))
@@ -161,6 +163,29 @@ function newCommand(context: Context): Command {
     .action(async (folder: string, options: Omit<NewClassRequest, 'folder'>) => {
       const { createOrUpdateClass } = await import('../setup/student-repo/new-class.ts')
       createOrUpdateClass(context, { ...options, folder })
+    })
+}
+
+function answerCommand(context: Context): Command {
+  return new Command('answer')
+    .summary('Answer a question about a grade')
+    .description(`Answer one of the questions that "peerlab class grade" ends with, and update the results. The question
+      only comes back if its facts change.`)
+    .usage('<question> <answer> [students...] [options]')
+    .argument('<question>', "The question's ID, from the command under it")
+    .argument(
+      '<answer>',
+      `"keep" if it's right as it is, "replace" to overwrite an entry on the platform with Peerlab's grade, or "none" to
+      take back "keep"`,
+    )
+    .argument('[students...]', 'The IDs or names of the students to answer for (default: everyone in the question)')
+    .option(...resultsOption)
+    .details({
+      examples: { 'Keep a grade as it is': 'npx peerlab class answer 3f9a01c2 keep --out ~/p2p-class/class.yaml' },
+    })
+    .action(async (question: string, answer: string, students: string[], options: Pick<AnswerRequest, 'out'>) => {
+      const { answerQuestion } = await import('../class/answer-question.ts')
+      answerQuestion(context, { ...options, question, answer, students })
     })
 }
 

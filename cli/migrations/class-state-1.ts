@@ -9,7 +9,7 @@ import { scoresOf } from '../class/history/grade-changes.ts'
 import { emptyHistory, type ClassHistory, type StudentHistory } from '../class/history/history.ts'
 import { latestManualGrades } from '../class/history/follow-students.ts'
 import { matchRosters } from '../class/history/match-rosters.ts'
-import { gradeCells, type ExportRecord } from '../class/history/platform-grades.ts'
+import { gradeCells } from '../class/history/platform-grades.ts'
 import { classWideSheet } from '../class/roster/assignment-roster.ts'
 import { gradeTargets } from '../class/roster/lab-columns.ts'
 import { letterGradeName } from '../class/roster/named-columns.ts'
@@ -185,11 +185,11 @@ function reconstructOrigins(settings: ClassSettings): Origin[] {
 }
 
 /** For a class without a history, whose imports overwrote everything on the platform except statuses. */
-function reconstructExports({ sheet }: ClassSettings, studentGrade: StudentGrade): ExportRecord {
+function reconstructExports({ sheet }: ClassSettings, studentGrade: StudentGrade): Pick<StudentHistory, 'exported'> {
   const exported = (sheet === undefined ? [] : gradeCells(sheet, studentGrade))
     .filter(({ meaning, grade }) => grade !== undefined && (meaning === 'empty' || meaning === 'number'))
     .map(({ target, grade }) => ({ column: target.column.name, labs: target.labs, values: [String(grade)] }))
-  return { exported, comments: [] }
+  return { exported }
 }
 
 /** Each deadline of a class without assignments becomes one. */
@@ -239,11 +239,7 @@ function withScales(term: StoredTerm): StoredTerm {
   ])
   const scale = (grades: readonly ManualGrade[]): ManualGrade[] =>
     grades.map((grade) => ({ ...grade, outOf: maxima.get(grade.lab) }))
-  const scaleHistory = (history: StudentHistory): StudentHistory => {
-    const scores = Object.entries(history.loweredFrom ?? {}) as [lab: string, score: unknown][]
-    const lowered = scores.map(([lab, score]) => [lab, { score: Number(score), max: maxima.get(lab) }] as const)
-    return { ...history, maxima: Object.fromEntries(maxima), loweredFrom: Object.fromEntries(lowered) }
-  }
+  const scaleHistory = (history: StudentHistory): StudentHistory => ({ ...history, maxima: Object.fromEntries(maxima) })
   const history: ClassHistory = {
     ...term.history,
     students: students.map(([id, each]) => [id, scaleHistory(each)]),

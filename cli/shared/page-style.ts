@@ -62,14 +62,11 @@ summary:focus-visible, a:focus-visible, [tabindex]:focus-visible { outline: 3px 
 .sides { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); gap: 16px; margin: 12px 0; }
 .sides pre { margin: 0; padding: 10px 12px; overflow-x: auto; border-left: 3px solid var(--b); background: var(--paper); white-space: pre; tab-size: 2; }
 .warn { color: var(--b); font-weight: 600; }
-.review { display: grid; grid-template-columns: 280px minmax(0, 1fr); gap: 4px 24px; overflow-wrap: anywhere; }
-.review + .review { margin-top: 14px; padding-top: 14px; border-top: 1px solid var(--line); }
-.review code { display: block; margin-top: 6px; padding: 6px 10px; border-radius: 6px; background: var(--paper); white-space: pre-wrap; }
 @media screen and (max-width: 720px) {
   body { padding: 20px 16px; }
   .panel { padding: 12px 14px; }
   .wide table { min-width: 760px; }
-  .sides, .review { grid-template-columns: minmax(0, 1fr); }
+  .sides { grid-template-columns: minmax(0, 1fr); }
 }
 @page { size: landscape; }
 @media print {

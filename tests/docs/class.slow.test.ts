@@ -1,5 +1,5 @@
 /** Checks the numbers in the class grading docs. class.release.test.ts runs their commands. */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { archiveLimits } from '../../cli/grading/submission/entries.ts'
@@ -43,6 +43,7 @@ function codeWorth(lab: string, points: number): string {
 describe('the class grading docs', () => {
   it("the guide's class file gives the worked example's gradebook row and report", async () => {
     const runs = new ClassRuns(roster.split('\n').slice(0, 2).join('\n'))
+    runs.now = Date.UTC(2027, 2, 1)
     writeFiles(runs.path('.'), { 'peerlab.key': '0123456789abcdef0123456789abcdef', 'talks.csv': talks })
     for (const [, name, lab] of classFile.matchAll(/^ {2}(\S+):\n {4}labs: \[(\S+)\]/gm)) {
       const { points, submitted } = exampleRow(name!)
@@ -50,6 +51,7 @@ describe('the class grading docs', () => {
       const code = textFile(codeWorth(lab!, points))
       const download = createZip(new Map([[`s1042/${findManifest(lab!).files[0]}`, code]]))
       writeFileSync(runs.path(`downloads/${name}.zip`), download)
+      utimesSync(runs.path(`downloads/${name}.zip`), new Date(runs.now), new Date(runs.now))
     }
     freezeSheets({ out: runs.out, name: 'midterm' }, sheetOf(studentOf('s1042'), 'AAAAAA'))
     const answers = 'A'.repeat(exampleRow('midterm').points).padEnd(6, 'B')

@@ -1,7 +1,7 @@
-import { chmodSync, statSync } from 'node:fs'
+import { chmodSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { writeAtomically } from '../../shared/write-atomically.ts'
+import { removeAbandonedWrites, temporaryPathFor, writeAtomically } from '../../shared/write-atomically.ts'
 import { createTempDir } from '../support/temp-dir.ts'
 
 test.skipIf(process.platform === 'win32').each([
@@ -14,4 +14,13 @@ test.skipIf(process.platform === 'win32').each([
   chmodSync(path, before)
   writeAtomically(path, 'new', options)
   expect(statSync(path).mode & 0o777).toBe(after)
+})
+
+test('removes only the temporary files of the named files, whichever process left them', () => {
+  const directory = createTempDir()
+  const kept = ['.a.csv.part', '.b.csv.7.part', 'a.csv', 'a.csv.7.part']
+  for (const name of [...kept, '.a.csv.7.part']) writeFileSync(join(directory, name), '')
+  writeFileSync(temporaryPathFor(join(directory, 'a.csv')), '')
+  removeAbandonedWrites(directory, ['a.csv'])
+  expect(readdirSync(directory).sort()).toEqual(kept)
 })

@@ -11,6 +11,7 @@ import { gradeExam, toScores } from '../exam/grade-exam.ts'
 import { readAnswers, type AnswersSource } from '../exam/read-answers.ts'
 import { followAssignments, type FollowedAssignments } from '../history/follow-assignments.ts'
 import { keepHeldInputs, withHeldInputs } from '../history/stored-inputs.ts'
+import { note, type Message } from '../messages/message.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
@@ -23,7 +24,7 @@ import type { DeclaredDownload, DeclaredLabs, GradingDeclaration, RunInputs } fr
 import { findChangedInputs, type Reading } from './changed-inputs.ts'
 import { FileNotes } from './file-notes.ts'
 import { requireStudents } from './find-students.ts'
-import { hasGrades, importGrades, noteGradeColumns } from './import-grades.ts'
+import { describeGrades, hasGrades, importGrades } from './import-grades.ts'
 import type { ClassFile, Entry, ExamEntry, ImportedEntry, LabsEntry } from './read-class-file.ts'
 import { ClassRosters } from './read-rosters.ts'
 import { findUnlistedFiles } from './unlisted-files.ts'
@@ -42,7 +43,8 @@ class DeclarationReader {
   readonly #rosters: ClassRosters
   readonly #downloads: DeclaredDownload[] = []
   readonly #answers = new Map<string, readonly AnswersSource[]>()
-  readonly #remarks: string[] = []
+  readonly #earlierExports = new Map<string, readonly ImportSheet[]>()
+  readonly #messages: Message[] = []
   readonly #notes = new FileNotes()
 
   constructor(file: ClassFile, run: RunInputs) {
@@ -62,10 +64,6 @@ class DeclarationReader {
       assignments.push(entry.kind === 'labs' ? await this.#readLabs(entry) : this.#readScored(entry, scored!))
     }
     const sheet = this.#readSheet('Term grade', this.#file.termRoster, [termGradeName, letterGradeName])
-    const lacksSheet = assignments.some((each) =>
-      each.kind === 'labs' ? each.downloads.length > 0 && !each.settings.sheet : !each.sheet,
-    )
-    if (lacksSheet) this.#remarks.push(...this.#rosters.sheetAdvice)
     return {
       earlier: followed.earlier,
       settings: {
@@ -81,12 +79,11 @@ class DeclarationReader {
       },
       key,
       dateOrder: this.#file.order,
-      classExport: this.#rosters.sheet,
+      otherExports: { ofClass: this.#rosters.sheet, earlier: this.#earlierExports },
       assignments: assignments.map((each) => keepHeldInputs(each, this.#rosters.students)),
       downloads: this.#downloads,
       answers: this.#answers,
-      notices: this.#rosters.notices.describe(),
-      remarks: [...this.#notes.describe(), ...this.#remarks, ...followed.remarks],
+      messages: [...this.#notes.list(), ...this.#messages, ...followed.messages],
     }
   }
 
@@ -125,8 +122,11 @@ class DeclarationReader {
     const { earlier, anyway } = this.#run
     const existing = entry.submissions.filter(({ path }) => existsSync(path))
     const rosters = this.#rosters.forDownloads(entry, existing)
-    const { students, sheet = existing.length > 0 ? undefined : this.#findStored(entry)?.settings.sheet } =
-      rosters.at(-1)!
+    const { students, sheet = existing.length > 0 ? undefined : this.#rereadSheet(entry) } = rosters.at(-1)!
+    const earlierExports = rosters
+      .flatMap((each) => each.sheet ?? [])
+      .filter((each) => each !== sheet && each !== this.#rosters.sheet)
+    this.#earlierExports.set(entry.name, earlierExports)
     const described = this.#describeLabs(entry, students)
     const downloads: (readonly LabSubmission[])[] = []
     for (const [i, reference] of existing.entries())
@@ -139,7 +139,7 @@ class DeclarationReader {
       this.#noteMissing(entry, reference)
     }
     if (!hasStoredWork && entry.submissions.length === 0)
-      this.#remarks.push(`${entry.name}: It has no "submissions" yet.`)
+      this.#messages.push(note('It has no "submissions" yet.', { subject: entry.name }))
     const settings = {
       labs: hasStoredWork || downloads.length > 0 ? entry.labs : [],
       roster: students,
@@ -155,6 +155,13 @@ class DeclarationReader {
     const disputedExtensions = this.#rosters.findDisputedExtensions(entry, existing)
     const disputes = disputedExtensions.length > 0 && { disputedExtensions }
     return { ...described, ...disputes, kind: entry.kind, settings, downloads, isUnlisted }
+  }
+
+  /** An assignment without a download still has edits to count, if its worksheet is listed. */
+  #rereadSheet(entry: LabsEntry): ImportSheet | undefined {
+    const stored = this.#findStored(entry)?.settings.sheet
+    const reference = entry.rosters.findLast(({ path }) => existsSync(path))
+    return (reference && this.#rosters.forUpload(reference, entry.labs, true)) ?? stored
   }
 
   async #readDownload(entry: LabsEntry, { path, source }: FileReference, roster: Roster): Promise<ReadDownload> {
@@ -216,7 +223,7 @@ class DeclarationReader {
 
   #readSheet(label: string, reference: FileReference | undefined, grades: readonly string[]): ImportSheet | undefined {
     if (reference === undefined || existsSync(reference.path)) return this.#rosters.forUpload(reference, grades)
-    this.#remarks.push(`${label}: Waiting for ${reference.source.text()}, which doesn't exist yet.`)
+    this.#messages.push(note(`Waiting for ${reference.source.text()}, which doesn't exist yet.`, { subject: label }))
     return undefined
   }
 
@@ -238,7 +245,12 @@ class DeclarationReader {
     for (const reference of files.filter((each) => !missing.includes(each))) {
       const { encoding } = this.#file
       if (entry.kind === 'imported')
-        noteGradeColumns(this.#notes, reference, { entry, earlierNames: assignment.earlierNames ?? [] }, encoding)
+        describeGrades(
+          this.#notes,
+          reference,
+          { entry, rosters: this.#rosters, earlierNames: assignment.earlierNames ?? [] },
+          encoding,
+        )
       else this.#notes.addColumns(reference, { unread: readAnswers({ file: reference.path, encoding }).unusedColumns })
     }
     const read = { ...assignment, filledSources: this.#listFilledSources(entry, assignment, stored) }
@@ -284,7 +296,9 @@ class DeclarationReader {
   #noteMissing({ name }: Entry, reference: FileReference): void {
     const unlisted = findUnlistedFiles(this.#file, reference)
     const hint = unlisted.length === 0 ? '' : ` Its directory has ${formatNames(unlisted)}, which no assignment lists.`
-    this.#remarks.push(`${name}: Waiting for ${reference.source.text()}, which doesn't exist yet.${hint}`)
+    this.#messages.push(
+      note(`Waiting for ${reference.source.text()}, which doesn't exist yet.${hint}`, { subject: name }),
+    )
   }
 }
 

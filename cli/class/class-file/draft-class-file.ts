@@ -48,6 +48,8 @@ const examples = (now: number): string => `
 export function blankDraft(now = Date.now()): Draft {
   const text = `${header}
 roster: roster.csv
+# On Moodle, the grading worksheet of the assignment that takes the term grade. It can be the roster too.
+# termRoster: downloads/term.csv
 # The key from "class new". Without it, only the public tests run.
 key: ~/peerlab.key
 # The zone of the deadlines, and of submission times that don't name one.
@@ -70,6 +72,7 @@ assignments:
     labs: [03-gossip]
     due: ${dateIn(21, now)} # The end of that day
     submissions: downloads/week-3.zip
+    # roster: downloads/week-3.csv # The submission times: Moodle's worksheet, or id,handed_in
     weight: 25
 ${examples(now)}`
   return { text }

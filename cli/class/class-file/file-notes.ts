@@ -1,3 +1,4 @@
+import { groupMessages, note, withSubject, type Message } from '../messages/message.ts'
 import type { FileReference } from './values.ts'
 
 /** How one reading of a CSV file used its columns. */
@@ -13,10 +14,10 @@ export interface ColumnUse {
 interface Notes {
   readonly name: string
   readonly uses: ColumnUse[]
-  readonly remarks: Set<string>
+  readonly messages: Message[]
 }
 
-/** Collects the notes on the instructor's files, so that each appears once, however many assignments read the file. */
+/** Collects the questions and notes on the instructor's files, so that each appears once, however many assignments read the file. */
 export class FileNotes {
   readonly #byPath = new Map<string, Notes>()
 
@@ -24,24 +25,25 @@ export class FileNotes {
     this.#notesOn(file).uses.push(use)
   }
 
-  addRemarks(file: FileReference, remarks: readonly string[]): void {
-    for (const remark of remarks) this.#notesOn(file).remarks.add(remark)
+  add(file: FileReference, messages: readonly Message[]): void {
+    this.#notesOn(file).messages.push(...messages)
   }
 
-  describe(): string[] {
-    return [...this.#byPath.values()].flatMap(({ name, uses, remarks }) =>
-      [...describeColumns(uses), ...remarks].map((line) => `${name}: ${line}`),
+  list(): Message[] {
+    const all = [...this.#byPath.values()].flatMap(({ name, uses, messages }) =>
+      withSubject(name, [...describeColumns(uses), ...messages]),
     )
+    return groupMessages(all).flat()
   }
 
   #notesOn({ path, source }: FileReference): Notes {
-    if (!this.#byPath.has(path)) this.#byPath.set(path, { name: source.text(), uses: [], remarks: new Set() })
+    if (!this.#byPath.has(path)) this.#byPath.set(path, { name: source.text(), uses: [], messages: [] })
     return this.#byPath.get(path)!
   }
 }
 
-/** Returns at most one line. A column only counts as unread if no reading of the file has used it. */
-export function describeColumns(uses: readonly ColumnUse[]): string[] {
+/** Returns at most one note. A column only counts as unread if no reading of the file has used it. */
+export function describeColumns(uses: readonly ColumnUse[]): Message[] {
   const { unread: candidates = [], advice = '' } = uses.at(-1) ?? {}
   const unread = candidates.filter((label) => uses.every((use) => use.unread.includes(label)))
   const grades = [...new Set(uses.flatMap((use) => use.grades ?? []))]
@@ -49,5 +51,5 @@ export function describeColumns(uses: readonly ColumnUse[]): string[] {
     grades.length > 0 && `Reading the grades from ${grades.join(', ')}.`,
     unread.length > 0 && `Not reading ${unread.join(', ')}. ${advice}`.trim(),
   ].filter(Boolean)
-  return sentences.length === 0 ? [] : [sentences.join(' ')]
+  return sentences.length === 0 ? [] : [note(sentences.join(' '))]
 }

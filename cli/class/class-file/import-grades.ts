@@ -3,24 +3,32 @@ import { UsageError } from '../../shared/failure.ts'
 import { formatNumber } from '../../shared/format.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
-import { cleanCell, isBlank } from '../roster/cells.ts'
+import { ask, type Topic } from '../messages/message.ts'
+import { cleanCell, isBlank, withoutThousands } from '../roster/cells.ts'
 import { headersFor, normalizeHeader } from '../roster/column-names.ts'
 import { formerRows, isKnownAs } from '../roster/identity.ts'
+import { nameChecker } from '../roster/misnamed-rows.ts'
 import { readCsvText } from '../roster/read-csv-text.ts'
 import { readTable, type Table } from '../roster/read-table.ts'
 import { identityFields, isKnownColumn } from '../roster/roster-columns.ts'
 import { displayName, type Student } from '../roster/student.ts'
 import type { RowConflict, Score } from '../term/scored-assignment.ts'
-import { describeGradeFile } from './describe-grade-file.ts'
+import { describeGradeFile, gradeHeader } from './describe-grade-file.ts'
 import type { FileNotes } from './file-notes.ts'
 import { lookUpStudents, requireStudents } from './find-students.ts'
 import type { ImportedEntry } from './read-class-file.ts'
 import type { ClassRosters } from './read-rosters.ts'
 import { parseDecimal, withLine, type FileReference } from './values.ts'
 
-const gradeHeader = /^(?:grades?|scores?|points|marks?)$/
-const commentHeader = /^(?:comments?|feedback|notes?|remarks?)$/
+const commentHeader = /[ck]omm?ent|feedback|\bnotes?$|remar|merk|observa|reason/
 const formatHint = 'Use a CSV file with the header "id,grade" and one row for each student.'
+
+const splitTopic: Topic = {
+  kind: 'decimal comma',
+  text: 'A decimal comma may have split a grade in two.',
+  fix: 'If so, write it with a decimal point, and grade again.',
+  keep: 'If the grade is the whole number',
+}
 
 type Rosters = Pick<ClassRosters, 'students' | 'remembered'>
 
@@ -32,6 +40,10 @@ interface GradeCell {
   readonly place: string
   /** Set if the row's ID and name are different students'. */
   readonly conflict?: string
+  /** The names in the row. */
+  readonly names: readonly string[]
+  /** What the grade would be if a decimal comma has split it. */
+  readonly unsplit?: string | undefined
 }
 
 /**
@@ -74,19 +86,32 @@ export function hasGrades(reference: FileReference, options: ImportOptions, enco
   return readCells(reference, readGradeTable(reference, options.entry, encoding), options).length > 0
 }
 
-/** Records the results of {@link describeGradeFile}. */
-export function noteGradeColumns(
+/** Records the questions and notes about one of an assignment's files. Throws like {@link importGrades}. */
+export function describeGrades(
   notes: FileNotes,
   reference: FileReference,
-  options: Omit<ImportOptions, 'rosters'>,
+  options: ImportOptions,
   encoding: string | undefined,
 ): void {
-  const table = readGradeTable(reference, options.entry, encoding)
+  const { entry, rosters } = options
+  const table = readGradeTable(reference, entry, encoding)
   const names = findNameColumns(table)
   const grades = findGradeColumn(reference, table, names, options)
-  const { use, remarks } = describeGradeFile(table, { names, grades }, options.entry)
+  const { use, topics } = describeGradeFile(table, { names, grades }, entry)
+  const cells = readCells(reference, table, options)
+  const listed = new Set(cells.map(({ student }) => student.id))
+  const askAboutName = nameChecker(rosters.students, (id) => listed.has(id))
+  const messages = cells.flatMap(({ student, points, place, conflict, names: own, unsplit }) => {
+    const about = { student, grades: [entry.name] }
+    const details = [`${place} has ${points}, or else ${unsplit}`]
+    return [
+      ...topics.map((topic) => ask(topic, { ...about, facts: '' })),
+      ...(unsplit === undefined ? [] : [ask(splitTopic, { ...about, facts: unsplit, details })]),
+      ...(conflict === undefined ? askAboutName(student, own, place, entry.name) : []),
+    ]
+  })
   notes.addColumns(reference, use)
-  notes.addRemarks(reference, remarks)
+  notes.add(reference, messages)
 }
 
 interface ImportOptions {
@@ -100,7 +125,8 @@ function readCells(reference: FileReference, table: Table, options: ImportOption
   const file = reference.source.text()
   const nameColumns = findNameColumns(table)
   const gradeColumn = findGradeColumn(reference, table, nameColumns, options)
-  return table.rows.flatMap(({ line, cells, hasExtraComma }) => {
+  const findUnsplit = splitGradeFinder(table, gradeColumn)
+  return table.rows.flatMap(({ line, cells }) => {
     const cell = cleanCell(cells[gradeColumn]!)
     const names = nameColumns.map((i) => cleanCell(cells[i]!)).filter((name) => name !== '')
     // Canvas has two rows of settings below its header.
@@ -108,16 +134,23 @@ function readCells(reference: FileReference, table: Table, options: ImportOption
       names.includes('Points Possible') || (names.length === 0 && /^(?:Manual Posting|Muted)$/.test(cell))
     if (isBlank(cell) || isSetting) return []
     try {
-      if (hasExtraComma) rejectSplitGrade(table, cells, gradeColumn)
       const points = parseGrade(cell, options.entry.outOf)
       const name = names.find((each) => lookUpStudents(each, students).length === 1) ?? names[0] ?? ''
       const owners = requireStudents(name, students, remembered)
       const place = `${file}, line ${line}`
-      const named = findOthersNamed(readNames(table, cells), owners, students)
-      if (named.length === 0) return owners.map((student) => ({ student, points, place }))
+      const fullNames = readNames(table, cells)
+      const named = findOthersNamed(fullNames, owners, students)
+      // A group's row needn't have each member's name.
+      const row = {
+        points,
+        place,
+        names: owners.length === 1 ? fullNames : [],
+        unsplit: findUnsplit(cells, options.entry.outOf),
+      }
+      if (named.length === 0) return owners.map((student) => ({ ...row, student }))
       const all = [...owners, ...named]
       const conflict = `${place}: This row matches several students: ${formatNames(all.map(displayName))}. Correct its ID or name.`
-      return all.map((student) => ({ student, points, place, conflict }))
+      return all.map((student) => ({ ...row, student, conflict }))
     } catch (error) {
       throw error instanceof UsageError ? errorAt(file, line, error.message, error.fix ?? formatHint) : error
     }
@@ -192,24 +225,31 @@ function findGradeColumn(
   )
 }
 
-/** Throws if a decimal comma may have split the grade, and so pushed a number into a column of text. */
-function rejectSplitGrade({ header, rows }: Table, cells: readonly string[], gradeColumn: number): void {
-  const isNumber = (cell: string): boolean => /^\d[\d.,/% ]*$/.test(cell)
-  const hasText = (column: number): boolean =>
-    commentHeader.test(normalizeHeader(header[column]!)) ||
-    rows.some(({ cells: row }) => /^\D+$/.test(row[column]!) && !isBlank(row[column]!))
-  const [whole = '', fraction = ''] = cells.slice(gradeColumn)
-  if (!/^\d+$/.test(whole) || !isNumber(fraction) || fraction.includes('.')) return
-  if (!cells.some((cell, column) => column > gradeColumn && isNumber(cell) && hasText(column))) return
-  throw new UsageError(
-    `The row has more cells than the header, so the grade could be ${whole} or ${quote(`${whole},${fraction}`)}.`,
-    `Write ${whole}.${fraction}, or remove the comma at the end of the row if the grade is ${whole}.`,
+/** Returns a function that joins a grade with the next cell, if a decimal comma may have pushed a number into a column of text. */
+function splitGradeFinder(
+  { header, rows, delimiter }: Table,
+  gradeColumn: number,
+): (cells: readonly string[], outOf: number) => string | undefined {
+  const textColumns = [...header.keys()].filter(
+    (column) =>
+      column > gradeColumn &&
+      (commentHeader.test(normalizeHeader(header[column]!)) ||
+        rows.some(({ cells }) => /^\D+$/.test(cells[column]!) && !isBlank(cells[column]!))),
   )
+  return (cells, outOf) => {
+    const [whole = '', fraction = ''] = cells.slice(gradeColumn)
+    const isNumber = (cell: string): boolean => /^\d[\d,/% ]*$/.test(cell)
+    if (delimiter !== ',' || !/^\d+$/.test(whole) || !isNumber(fraction)) return undefined
+    const isPossible = Number(whole) < outOf || fraction.includes('%')
+    return isPossible && textColumns.some((column) => /^\d[\d.,/% ]*$/.test(cells[column]!))
+      ? `${whole},${fraction}`
+      : undefined
+  }
 }
 
 /** Accepts `17.5`, `17,5`, `17.5/20`, and `87.5%`. */
 function parseGrade(cell: string, outOf: number): number {
-  const [, number = '', percent, max] = /^([\d.,]+) ?(?:(%)|\/ ?([\d.,]+))?$/.exec(cell) ?? []
+  const [, number = '', percent, max] = /^([\d.,]+) ?(?:(%)|\/ ?([\d.,]+))?$/.exec(withoutThousands(cell, outOf)) ?? []
   const points = percent === undefined ? parseDecimal(number) : (parseDecimal(number) * outOf) / 100
   if (points <= outOf && (max === undefined || parseDecimal(max) === outOf)) return points
   throw new UsageError(

@@ -9,10 +9,16 @@ import { columnPairs } from '../roster/roster-columns.ts'
 import { adviseOnUnreadColumns, type Roster, type RosterOptions } from '../roster/roster.ts'
 import { studentDeadline, displayName, type Student } from '../roster/student.ts'
 import type { DisputedExtension, StoredTerm } from '../term/assignment.ts'
-import { FileNotes } from './file-notes.ts'
+import type { FileNotes } from './file-notes.ts'
 import { requireStudents } from './find-students.ts'
 import type { ClassFile, Entry, LabsEntry } from './read-class-file.ts'
-import { describeLostGroups, describeOverruledColumns, describeUnusedDates } from './roster-remarks.ts'
+import {
+  askAboutClassDates,
+  askAboutJoinedGroups,
+  describeUnknownRows,
+  noteLostGroups,
+  noteOverruledColumns,
+} from './roster-messages.ts'
 import { readExtension, withLine, type Entries, type FileReference } from './values.ts'
 import { asKey } from '../spell-option.ts'
 
@@ -20,10 +26,6 @@ import { asKey } from '../spell-option.ts'
 export class ClassRosters {
   /** The students of earlier rosters, latest first. */
   readonly remembered: readonly Student[]
-  /** The `sheetAdvice` of every roster that has been read. */
-  readonly sheetAdvice = new Set<string>()
-  /** The rows that were skipped and the encodings that were guessed, which a run needn't repeat. */
-  readonly notices = new FileNotes()
   readonly #file: ClassFile
   readonly #notes: FileNotes
   /** The class's roster, without anything that can only be true of one assignment. */
@@ -41,9 +43,9 @@ export class ClassRosters {
     const students = identified.map(({ handedIn: _at, timeCell: _cell, status: _status, extension, ...student }) =>
       extension !== undefined && 'by' in extension ? { ...student, extension } : student,
     )
-    const ownRosters = file.assignments.flatMap((entry) => (entry.kind === 'labs' ? entry.rosters : []))
-    if (ownRosters.every(({ path }) => path !== file.roster.path))
-      notes.addRemarks(file.roster, describeUnusedDates(roster))
+    const entries = file.assignments.filter((entry) => entry.kind === 'labs')
+    if (entries.every(({ rosters }) => rosters.every(({ path }) => path !== file.roster.path)))
+      notes.add(file.roster, askAboutClassDates(roster, entries))
     this.#hasDates = roster.students.some(
       ({ handedIn, extension = {} }) => handedIn !== undefined || 'until' in extension,
     )
@@ -80,29 +82,34 @@ export class ClassRosters {
   }
 
   #applyOwn(base: Roster, reference: FileReference, entry: LabsEntry): Roster {
-    const roster = this.#overlay(base, this.#readOwn(reference, entry), reference, entry)
-    if (entry.groups === undefined) this.#notes.addRemarks(reference, describeLostGroups(base, roster))
+    const own = this.#readOwn(reference, entry)
+    const roster = this.#overlay(base, own, reference, entry)
+    if (entry.groups === undefined && own.hasGroups) {
+      const listed = new Set(Array.from(matchRows(base.students, own.students).keys(), ({ id }) => id))
+      const joined = base === this.#shared ? [] : askAboutJoinedGroups(base, roster, listed, entry.labs)
+      this.#notes.add(reference, [...noteLostGroups(base, roster), ...joined])
+    }
     if (reference.path === this.#file.roster.path) return roster
     // Of the class's times and deadlines, only extra days apply here.
     const inherited = this.#shared.timeProblems.filter(({ suspected }) => suspected === 'days')
     return { ...roster, timeProblems: [...inherited, ...roster.timeProblems] }
   }
 
-  /** Records the remarks, and applies the top `columns` to the sheet that receives the grades in `labs`. */
+  /** Records the messages, and applies the top `columns` to the sheet that receives the grades in `labs`. */
   #overlay(
     base: Roster,
     own: Roster,
     reference: FileReference,
     { labs, due }: Pick<LabsEntry, 'labs' | 'due'>,
   ): Roster {
-    const { remarks, ...roster } = overlayRoster(base, own, { due, zone: this.#file.zone })
-    this.notices.addRemarks(reference, remarks)
+    const roster = overlayRoster(base, own, { due, zone: this.#file.zone })
+    this.#notes.add(reference, describeUnknownRows(own, base.students, this.remembered, labs))
     const { sheet: classSheet, gradeColumns } = this.#shared
-    if (!own.sheet || isWorksheet(own.sheet) || !classSheet) return { ...roster, remarks: [] }
+    if (!own.sheet || isWorksheet(own.sheet) || !classSheet) return roster
     const columns = gradeColumns.filter(([grade]) => labs.includes(grade))
     const sheet = withClassColumns({ ...roster.sheet!, file: reference.source.text() }, classSheet, columns)
-    this.#notes.addRemarks(reference, describeOverruledColumns(own, sheet))
-    return { ...roster, remarks: [], sheet }
+    this.#notes.add(reference, noteOverruledColumns(own, sheet))
+    return { ...roster, sheet }
   }
 
   /** Compares the deadlines that each of these downloads' rosters would give by itself. */
@@ -145,11 +152,16 @@ export class ClassRosters {
    *
    * @param reference its own roster, such as Moodle's worksheet. Default: the class's.
    */
-  forUpload(reference: FileReference | undefined, grades: readonly string[]): ImportSheet | undefined {
+  forUpload(
+    reference: FileReference | undefined,
+    grades: readonly string[],
+    isOptional = false,
+  ): ImportSheet | undefined {
     if (reference === undefined) return this.sheet
     const { path, source } = reference
     const own = this.#read(reference, { columns: path === this.#file.roster.path ? this.#file.columns : undefined })
     if (own.sheet === undefined) {
+      if (isOptional) return undefined
       throw source.error(
         `${source.text()} isn't a file that a platform can import grades from.`,
         "Use Moodle's grading worksheet, or a grade export from Canvas, Brightspace, or Blackboard.",
@@ -159,18 +171,17 @@ export class ClassRosters {
     return classWideSheet(sheet) ?? sheet
   }
 
-  /** Records the roster's remarks, and returns it without them. */
+  /** Records the roster's notes, and returns it without them. */
   #read(reference: FileReference, options: RosterOptions): Roster {
     const { path, source } = reference
     const { zone, order, encoding } = this.#file
     const otherGrades = listOtherGrades(this.#file)
     const roster = withLine(source, () =>
-      readRoster(path, { ...options, zone, order, encoding, otherGrades, spell: asKey }),
+      readRoster(path, { ...options, zone, order, encoding, otherGrades, spell: asKey, label: source.text() }),
     )
-    if (roster.sheetAdvice !== undefined) this.sheetAdvice.add(roster.sheetAdvice)
     this.#notes.addColumns(reference, { unread: roster.unreadColumns, advice: adviseOnUnreadColumns(roster, asKey) })
-    this.notices.addRemarks(reference, roster.remarks)
-    return { ...roster, remarks: [] }
+    this.#notes.add(reference, roster.messages)
+    return { ...roster, messages: [] }
   }
 
   #readOwn(reference: FileReference, { columns, due }: LabsEntry): Roster {

@@ -1,6 +1,8 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import { formatNames } from '../../shared/format-names.ts'
-import { formerlyKnownAs } from '../roster/identity.ts'
+import { note, type Message } from '../messages/message.ts'
+import { formerlyKnownAs, indexStudents } from '../roster/identity.ts'
+import { nameChecker } from '../roster/misnamed-rows.ts'
 import { foldCase, nameKey, nameRotations } from '../roster/name-keys.ts'
 import type { Student } from '../roster/student.ts'
 import type { ExamScore, GradedAnswer, Score } from '../term/scored-assignment.ts'
@@ -15,7 +17,7 @@ export interface ExamResults {
   readonly absent: string[]
   /** Rows that the instructor has to correct. A student who has a problem has no score. */
   readonly problems: { readonly student?: string; readonly message: string }[]
-  readonly notes: string[]
+  readonly messages: Message[]
 }
 
 /**
@@ -30,17 +32,22 @@ export function gradeExam(
   const sheets = new Map(printableSheets(exam, students).map((sheet) => [sheet.student.id, sheet]))
   const files = sources.map(readAnswers)
   const awaited = files.filter(({ rows }) => rows.length === 0).map(({ file }) => file)
-  const matched = files
-    .flatMap(({ rows }) => rows)
-    .map((row) => ({ ...row, owners: findOwners(row, students, sheets) }))
-  const results: ExamResults = { scores: new Map(), absent: [], problems: [], notes: [] }
+  const findOwners = ownerFinder(students, sheets)
+  const matched = files.flatMap(({ rows }) => rows).map((row) => ({ ...row, owners: findOwners(row) }))
+  const byOwner = Map.groupBy(
+    matched.flatMap((row) => row.owners.map((id) => ({ id, row }))),
+    ({ id }) => id,
+  )
+  const askAboutName = nameChecker(students, (id) => byOwner.has(id))
+  const results: ExamResults = { scores: new Map(), absent: [], problems: [], messages: [] }
   for (const { place, identifiers, sheet } of matched.filter(({ owners }) => owners.length === 0)) {
     const label = safeLine(identifiers.join(', ') || sheet)
     results.problems.push({ message: `${place}: No student matches "${label}". Use an ID from the roster.` })
   }
   const identified = students.filter(({ mightBe }) => mightBe === undefined)
-  for (const { id } of identified) {
-    const own = matched.filter(({ owners }) => owners.includes(id))
+  for (const student of identified) {
+    const { id } = student
+    const own = byOwner.get(id)?.map(({ row }) => row) ?? []
     const shared = own.filter(({ owners }) => owners.length > 1)
     for (const { place, owners } of shared) {
       const problem = `This row matches several students: ${formatNames(owners)}. Correct its ID, name, or sheet code.`
@@ -57,25 +64,28 @@ export function gradeExam(
       const score = scoreRow(row, sheets.get(id)!)
       if (score.answers.some(isValidAnswer) || score.why !== undefined) results.scores.set(id, score)
       else if (awaited.length === 0) results.absent.push(id)
-      results.notes.push(...invalidAnswers(score).map((note) => `${row.place}: ${note}`))
+      results.messages.push(...invalidAnswers(score).map((text) => note(`${row.place}: ${text}`)))
+      results.messages.push(...askAboutName(student, row.identifiers, row.place, exam.name))
     } else {
       results.problems.push({ student: id, message: problem })
     }
   }
   if (awaited.length > 0 && matched.length > 0) {
-    results.notes.push(
-      `${exam.name}: There are no answers in ${formatNames(awaited)} yet, so students without answers have no grade instead of 0. ` +
-        'If no more are coming, list only the other files in "answers".',
+    results.messages.push(
+      note(
+        `There are no answers in ${formatNames(awaited)} yet, so students without answers have no grade instead of 0. ` +
+          'If no more are coming, list only the other files in "answers".',
+      ),
     )
   }
   const withoutSheet = identified.map(({ id }) => id).filter((id) => !sheets.has(id))
   if (withoutSheet.length > 0) {
-    results.notes.push(`${exam.name}: There's no sheet, and so no grade, for ${formatNames(withoutSheet)}.`)
+    results.messages.push(note(`There's no sheet, and so no grade, for ${formatNames(withoutSheet)}.`))
   }
   const withoutWhy = [...results.scores].filter(([, { why }]) => why === undefined).map(([id]) => id)
   if (withoutWhy.length > 0 && withoutWhy.length < results.scores.size) {
-    results.notes.push(
-      `${exam.name}: There are no "why" points for ${formatNames(withoutWhy)}, so only their other answers count.`,
+    results.messages.push(
+      note(`There are no "why" points for ${formatNames(withoutWhy)}, so only their other answers count.`),
     )
   }
   return results
@@ -84,7 +94,8 @@ export function gradeExam(
 /** Returns the sheet code of each student who has answers, by student ID. It's empty if none of their rows has one. */
 export function findAnswered(students: readonly Student[], sources: readonly AnswersSource[]): Map<string, string> {
   const rows = sources.flatMap((source) => readAnswers(source).rows).sort((a, b) => a.sheet.length - b.sheet.length)
-  return new Map(rows.flatMap((row) => findOwners(row, students, new Map()).map((id) => [id, row.sheet.toUpperCase()])))
+  const findOwners = ownerFinder(students, new Map())
+  return new Map(rows.flatMap((row) => findOwners(row).map((id) => [id, row.sheet.toUpperCase()])))
 }
 
 /** Scales the scores to `outOf`, because only some students may have had the oral question. */
@@ -105,25 +116,24 @@ interface MatchedRow extends AnswerRow {
   readonly owners: readonly string[]
 }
 
-/** Returns the students whom all of the row's cells agree on or, if the cells disagree, everyone they name. */
-function findOwners(row: AnswerRow, students: readonly Student[], sheets: ReadonlyMap<string, Sheet>): string[] {
-  const byCode = students.filter(({ id }) => sheets.get(id)?.code === row.sheet.toUpperCase())
-  const claims = [...row.identifiers.map((cell) => findStudents(cell, students)), byCode].filter(
-    ({ length }) => length > 0,
-  )
-  const named = [...new Set(claims.flat())]
-  const agreed = named.filter((student) => claims.every((claim) => claim.includes(student)))
-  return (agreed.length > 0 ? agreed : named).map(({ id }) => id)
-}
-
-function findStudents(cell: string, students: readonly Student[]): Student[] {
-  const exact = students.filter(({ id, email, name }) => [id, email, name].map(foldCase).includes(foldCase(cell)))
-  const key = nameKey(cell)
-  if (exact.length > 0 || key === '') return exact
-  const similar = students.filter(({ id, name, also = [] }) =>
-    [id, ...also, ...nameRotations(name)].map(nameKey).includes(key),
-  )
-  return similar.length > 0 ? similar : formerlyKnownAs(cell, students)
+/** Returns a function that finds the students whom all of a row's cells agree on or, if they disagree, everyone they name. */
+function ownerFinder(students: readonly Student[], sheets: ReadonlyMap<string, Sheet>): (row: AnswerRow) => string[] {
+  const byCode = indexStudents(students, ({ id }) => [sheets.get(id)?.code ?? ''])
+  const byText = indexStudents(students, ({ id, email, name }) => [id, email, name].map(foldCase))
+  const byKey = indexStudents(students, ({ id, name, also = [] }) => [id, ...also, ...nameRotations(name)].map(nameKey))
+  const renamed = students.filter(({ earlierRows, mightBe, formerly }) => earlierRows ?? mightBe ?? formerly)
+  const findStudents = (cell: string): readonly Student[] =>
+    byText.get(foldCase(cell)) ??
+    byKey.get(nameKey(cell)) ??
+    (nameKey(cell) === '' ? [] : formerlyKnownAs(cell, renamed))
+  return ({ identifiers, sheet }) => {
+    const claims = [...identifiers.map(findStudents), byCode.get(sheet.toUpperCase()) ?? []].filter(
+      ({ length }) => length > 0,
+    )
+    const named = [...new Set(claims.flat())]
+    const agreed = named.filter((student) => claims.every((claim) => claim.includes(student)))
+    return (agreed.length > 0 ? agreed : named).map(({ id }) => id)
+  }
 }
 
 /** @param rows all of one student's, and at least one */

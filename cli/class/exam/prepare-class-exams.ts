@@ -2,23 +2,26 @@ import { join } from 'node:path'
 import { exitCodeOf, type StopSignals } from '../../shared/batch/stop-signals.ts'
 import type { Context } from '../../shared/context.ts'
 import type { ClassState } from '../history/state.ts'
+import { describeMessages } from '../messages/describe.ts'
+import { withSubject } from '../messages/message.ts'
+import { printNotes } from '../messages/print.ts'
 import { OwnedFiles } from '../outputs/owned-files.ts'
 import type { GradingPlan } from '../plan-grading.ts'
 import { renderSummaryAndExams } from '../outputs/render-pages.ts'
-import type { FinalGrades } from '../term/final-grades.ts'
+import type { OutputResult } from '../write-outputs.ts'
 import { oralExamName, oralExamPaths } from './exam-paths.ts'
 import { awaitingSheets, oralCandidates, oralSheets, saveOralSheet } from './oral-exams.ts'
-import { makeSheets, reportOutdatedSheets } from './prepare-exam.ts'
+import { makeSheets, noteOutdatedSheets } from './prepare-exam.ts'
 
 export interface ClassExamOptions {
   readonly stop: StopSignals
   /** Undefined for a shard, which only stores its exams for `class merge`. */
-  readonly final: FinalGrades | undefined
+  readonly final: OutputResult | undefined
 }
 
 /**
  * Prepares the oral exams that aren't stored yet, and writes their pages. It runs after the grades have been written,
- * and a failure to prepare an exam is only a warning.
+ * and a failure to prepare an exam is only a note.
  */
 export async function prepareClassExams(
   context: Context,
@@ -32,26 +35,29 @@ export async function prepareClassExams(
     context.err.line('The grades are saved. Preparing the oral exams now (use --no-oral-exams to skip this step).')
   }
   const request = { out, name: oralExamName, candidates: pending, key, jobs, signal: stop.signal }
-  await makeSheets(context, request, (sheet) => saveOralSheet(out, sheet))
+  const notes = await makeSheets(context, request, (sheet) => saveOralSheet(out, sheet))
   if (stop.reason !== 'lock' && final !== undefined) writeExams(context, state, out, final)
   if (stop.reason !== undefined) {
     context.err.line('Interrupted while preparing the oral exams. Run the same command again to finish them.')
     process.exitCode = exitCodeOf(stop.reason)
   } else {
-    reportOutdatedSheets(context, candidates, oralSheets(out))
+    printNotes(
+      context.err,
+      describeMessages(withSubject(oralExamName, [...notes, ...noteOutdatedSheets(candidates, oralSheets(out))]), out),
+    )
   }
 }
 
 /** Adds the exam pages to the results directory and links them from the summary page. No other output changes. */
-function writeExams(context: Context, state: ClassState, out: string, final: FinalGrades): void {
+function writeExams(context: Context, state: ClassState, out: string, final: OutputResult): void {
   const stored = state.read()!
-  const files = renderSummaryAndExams(out, stored, final)
+  const files = renderSummaryAndExams(out, stored, final, [], final.uploads)
   if (!files.has(oralExamPaths.sheets)) return
   const directory = new OwnedFiles(out, stored.history.fileHashes)
   for (const [path, content] of files) directory.write(path, content)
   const written = [...new Set([...stored.history.written, ...files.keys()])]
   state.storeRecords({ ...stored, history: { ...stored.history, written, fileHashes: directory.hashes } })
-  for (const line of directory.notes) context.out.line(line)
+  printNotes(context.out, describeMessages(directory.notes, out))
   printExamPaths(context, state, out)
 }
 

@@ -1,10 +1,9 @@
-import { fullLine } from '../../../shared/safe-text.ts'
 import type { Key } from '../../grading/key.ts'
 import { BatchProgress } from '../../shared/batch/progress.ts'
 import type { Context } from '../../shared/context.ts'
 import { formatNames } from '../../shared/format-names.ts'
-import { formatCount } from '../../shared/format.ts'
 import { runAll, type GradeAllOptions } from '../grade-all.ts'
+import { note, type Message } from '../messages/message.ts'
 import { studentFileName } from '../outputs/file-names.ts'
 import { Examiner } from './examiner.ts'
 import { FrozenSheets } from './frozen-sheets.ts'
@@ -24,7 +23,7 @@ export interface ExamRequest extends ExamLocation, Pick<GradeAllOptions, 'jobs' 
  * Makes and freezes a sheet for each candidate who has none. A sheet that exists never changes. A student who already has
  * answers took the exam on a sheet that we don't have, so they only get one if its code shows that it's the same.
  */
-export async function prepareExam(context: Context, request: ExamRequest): Promise<void> {
+export async function prepareExam(context: Context, request: ExamRequest): Promise<Message[]> {
   const { candidates, answers } = request
   const store = new FrozenSheets(request)
   const students = candidates.map(({ student }) => student)
@@ -32,27 +31,27 @@ export async function prepareExam(context: Context, request: ExamRequest): Promi
   const codes = findAnswered(students, answers ?? [])
   const hasSheet = (id: string): boolean => (frozen.get(id)?.parts.length ?? 0) > 0
   // If no row has a sheet or a code, the exam was held elsewhere, and even an absent student's new sheet would be wrong.
-  if (codes.size > 0 && [...codes].every(([id, code]) => code === '' && !hasSheet(id))) return
+  if (codes.size > 0 && [...codes].every(([id, code]) => code === '' && !hasSheet(id))) return []
   const pending = candidates.filter(
     ({ student: { id, mightBe } }) => mightBe === undefined && !hasSheet(id) && codes.get(id) !== '',
   )
-  await makeSheets(context, { ...request, candidates: pending }, (sheet) => {
+  const notes = await makeSheets(context, { ...request, candidates: pending }, (sheet) => {
     if ((codes.get(sheet.student.id) ?? sheet.code) === sheet.code) store.add(sheet)
   })
-  if (answers === undefined) reportOutdatedSheets(context, candidates, store)
+  return answers === undefined ? [...notes, ...noteOutdatedSheets(candidates, store)] : notes
 }
 
-/** Makes a sheet for every candidate. A failure is only a warning, and doesn't affect the other sheets. */
+/** Makes a sheet for every candidate. A failure is only a note, and doesn't affect the other sheets. */
 export async function makeSheets(
   context: Context,
   { name, sheets: directory = studentFileName(name), candidates, key, jobs, signal }: ExamRequest,
   onSheet: (sheet: Sheet) => void,
-): Promise<void> {
-  if (candidates.length === 0) return
+): Promise<Message[]> {
+  if (candidates.length === 0) return []
   // The name seeds the questions, and a new exam under an old one's name must not repeat them.
   const seedName = directory === studentFileName(name) ? name : directory
   const sheets: Sheet[] = []
-  const failures: string[] = []
+  const failures: Message[] = []
   const progress = new BatchProgress(context, 'exam sheets', () => ({
     parts: candidates.length,
     done: sheets.length,
@@ -65,39 +64,32 @@ export async function makeSheets(
     (examiner, candidate) => makeSheet(candidate, { examiner, name: seedName, key, signal }),
     ({ student }, sheet) => {
       if (sheet instanceof Error) {
-        failures.push(`${student.id}: ${sheet.message}`)
+        failures.push(
+          note("Couldn't make these sheets. To retry, run the same command again.", {
+            student,
+            details: [sheet.message],
+          }),
+        )
       } else {
         onSheet(sheet)
         sheets.push(sheet)
       }
     },
   )
-  for (const line of substitutionNotes(sheets)) context.err.line(`${name}: ${line}`)
-  if (failures.length === 0) return
-  context.err.line(
-    `${name}: Couldn't make ${formatCount(failures.length, 'exam sheets')}. To retry, run the same command again.`,
-  )
-  for (const line of failures.slice(0, 10)) context.err.line(`  ${fullLine(line)}`)
-}
-
-function substitutionNotes(sheets: readonly Sheet[]): string[] {
-  const provided = sheets.filter(({ parts }) => parts.some(({ isProvided }) => isProvided))
+  const provided = sheets
+    .filter(({ parts }) => parts.some(({ isProvided }) => isProvided))
+    .map(({ student }) => student.id)
   const skippedLabs = [...new Set(sheets.flatMap((sheet) => sheet.skippedLabs))].sort()
-  const notes: string[] = []
-  if (provided.length > 0) {
-    notes.push(
-      `These students' sheets include a reference solution: ${formatNames(provided.map(({ student }) => student.id).sort())}.`,
-    )
-  }
-  if (skippedLabs.length > 0)
-    notes.push(
+  const notes = [
+    provided.length > 0 && `These students' sheets include a reference solution: ${formatNames(provided.sort())}.`,
+    skippedLabs.length > 0 &&
       `The sheets leave out ${formatNames(skippedLabs)}, where Peerlab found too few questions that work on paper.`,
-    )
-  return notes
+  ]
+  return [...notes.flatMap((text) => (text ? note(text) : [])), ...failures]
 }
 
 /** Names the students whose labs or code have changed since their sheets were made. */
-export function reportOutdatedSheets({ err }: Context, candidates: readonly Candidate[], store: FrozenSheets): void {
+export function noteOutdatedSheets(candidates: readonly Candidate[], store: FrozenSheets): Message[] {
   const sheets = store.byStudent(candidates.map(({ student }) => student))
   const inputs = (labs: readonly string[], work: Sheet['work']): string =>
     [...labs, ...work.map(({ hash }) => hash)].sort().join()
@@ -105,11 +97,7 @@ export function reportOutdatedSheets({ err }: Context, candidates: readonly Cand
     const sheet = sheets.get(candidate.student.id)
     return sheet !== undefined && inputs(sheet.labs, sheet.work) !== inputs(candidate.labs, summarizeWork(candidate))
   })
-  if (outdated.length === 0) return
-  err.line(
-    `Kept the exam sheets for ${formatNames(outdated.map(({ student }) => student.id))}, although their code or the exam's labs have changed.`,
-  )
-  err.line(
-    `To replace a sheet that you haven't printed, delete its file in ${store.directory} and run this command again.`,
-  )
+  const fix = `To replace one that you haven't printed, delete its file in ${store.directory}, and grade again.`
+  const text = `Kept these students' sheets, although their code or the exam's labs have changed. ${fix}`
+  return outdated.map(({ student }) => note(text, { student }))
 }

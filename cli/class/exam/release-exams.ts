@@ -1,4 +1,5 @@
 /** Decides what students see of a graded exam. Nothing else gives a key or a question's result to a student. */
+import { note, type Message } from '../messages/message.ts'
 import { describeActions, optionLetters, type ExamQuestion } from '../../../course/labs/exam/question.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
@@ -31,19 +32,21 @@ export function withExamReviews(term: TermResults, stored: StoredTerm, out: stri
 }
 
 /** Names the students who may still sit an exam whose keys their classmates are about to get. */
-export function warnAboutAbsences(
+export function noteAbsences(
   exam: ScoredAssignment,
   students: readonly Student[],
   manualGrades: readonly ManualGrade[],
-): string[] {
+): Message[] {
   const { name, isReleased, scores, excused = [] } = exam
   if (isReleased !== true || scores === null) return []
   const settled = [...excused, ...manualGrades.filter(({ lab }) => lab === name).map(({ student }) => student)]
   const absent = students.filter(({ id }) => !settled.includes(id) && !hasSat(findBreakdown(exam, id)))
   if (absent.length === 0) return []
   return [
-    `${name}: The exam is released, but there are no graded answers from ${formatNames(absent.map(displayName))}. ` +
-      'If they will take it later, wait before you return the reports. Otherwise, excuse them or set their grade.',
+    note(
+      `The exam is released, but there are no graded answers from ${formatNames(absent.map(displayName))}. ` +
+        'If they will take it later, wait before you return the reports. Otherwise, excuse them or set their grade.',
+    ),
   ]
 }
 

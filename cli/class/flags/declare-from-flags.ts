@@ -8,6 +8,7 @@ import { formatArgument } from '../../shared/format.ts'
 import { describeColumns } from '../class-file/file-notes.ts'
 import type { GradingRequest } from '../grade-options.ts'
 import { identifyStudents } from '../history/identify-students.ts'
+import { note, skip, withSubject } from '../messages/message.ts'
 import { OwnedFiles } from '../outputs/owned-files.ts'
 import { checkEncoding, checkZone, parseDateOption, parseDateOrder, parseLabList } from '../parse-options.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
@@ -19,7 +20,6 @@ import { offsetOf } from '../roster/timestamps.ts'
 import { findUngraded } from '../submissions/other-work.ts'
 import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { GradingDeclaration, RunInputs } from '../term/declaration.ts'
-import { markSkipped } from '../term/doubts.ts'
 import { describeTime } from '../term/format-time.ts'
 import { followRenamedUploads } from './follow-uploads.ts'
 import { routeDownload, type Routing } from './route-download.ts'
@@ -29,7 +29,7 @@ import { optionsToSave, withSavedOptions } from './saved-options.ts'
 export async function declareFromFlags(flags: GradingRequest, run: RunInputs): Promise<GradingDeclaration> {
   const { earlier } = run
   rejectDeclaredClass(earlier)
-  const { request, remarks } = withSavedOptions(flags, earlier?.settings.savedOptions)
+  const { request, messages } = withSavedOptions(flags, earlier?.settings.savedOptions)
   const { columns, encoding, timeZone: zone } = request
   checkZone(zone)
   checkEncoding(encoding)
@@ -86,12 +86,11 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
     assignments: routing.assignments,
     downloads: [{ assignment: routing.current.name, download }],
     answers: new Map(),
-    remarks: [
-      ...describeDeadlines(earlier, routing, zone),
-      ...remarks,
-      ...questions.map(({ message }) => markSkipped(message)),
-      ...unread.map((line) => `${request.roster}: ${line}`),
-      ...(roster?.sheetAdvice ? [roster.sheetAdvice] : []),
+    messages: [
+      ...describeDeadlines(earlier, routing, zone).map((text) => note(text)),
+      ...messages,
+      ...questions.map(({ message }) => skip(note(message))),
+      ...withSubject(request.roster, unread),
     ],
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gradeOptionList, toFlag, type GradingRequest, type OptionName, type SavedOptions } from '../grade-options.ts'
+import { note, type Message } from '../messages/message.ts'
 import { inputRequiredError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
 
@@ -31,15 +32,15 @@ export function withSavedOptions(
   before: Partial<SavedOptions> | undefined,
 ): {
   readonly request: GradingRequest
-  /** Lines that tell the instructor which options were reused. */
-  readonly remarks: readonly string[]
+  /** Says which options were reused. */
+  readonly messages: readonly Message[]
 } {
   const isCleared = ([, value]: readonly [string, unknown]): boolean => value === 'none'
   const explicit: GradingRequest = {
     submissions: cliOptions.submissions,
     ...Object.fromEntries(Object.entries(cliOptions).filter((each) => !isCleared(each))),
   }
-  if (before === undefined) return { request: explicit, remarks: [] }
+  if (before === undefined) return { request: explicit, messages: [] }
   const { submissions } = before
   const isSameDownload = submissions === undefined || submissions === resolve(cliOptions.submissions)
   const omitted = criticalOptions.filter((name) => cliOptions[name] === undefined && before[name] !== undefined)
@@ -68,13 +69,14 @@ export function withSavedOptions(
   const reused = Object.entries(kept).filter(
     ([name, value]) => value !== '' && name !== 'submissions' && cliOptions[name as keyof GradingRequest] === undefined,
   )
-  if (reused.length === 0) return { request: explicit, remarks: [] }
+  if (reused.length === 0) return { request: explicit, messages: [] }
   const names = reused.map(([name, value]) => `${toFlag(name as OptionName)} ${value}`)
   return {
     request: { ...explicit, ...Object.fromEntries(reused) },
-    remarks: [
-      `Reusing options from the previous run: ${names.join(' ')}`,
-      'To clear an option, set it to "none", as in --due none.',
+    messages: [
+      note(
+        `Reusing options from the previous run (to clear one, set it to "none", as in --due none): ${names.join(' ')}`,
+      ),
     ],
   }
 }

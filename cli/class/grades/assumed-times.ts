@@ -6,22 +6,14 @@ import { isDateOnly } from '../roster/timestamps.ts'
 import { contentHash, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { isGiven } from '../submissions/upload.ts'
 import { describeTime } from '../term/format-time.ts'
-import type { NoteInputs } from './time-notes.ts'
+import type { TimeDoubt, TimeInputs } from './time-doubts.ts'
 
-export interface Assumption {
-  readonly kind: 'time of day' | 'version' | 'response' | 'file date'
-  /** Has the same value in every run that makes the same assumption. */
-  readonly key: string
-  /** What we assumed, and then how to change it. */
-  readonly reasons: readonly string[]
-}
-
-interface Inputs extends NoteInputs {
+interface Inputs extends TimeInputs {
   /** Returns the student and the upload's other owners. */
   readonly findSubmitters: (work: LabSubmission) => readonly Student[]
 }
 
-export function findAssumptions(inputs: Inputs): Assumption[] {
+export function findAssumptions(inputs: Inputs): TimeDoubt[] {
   if (inputs.settings.late === null) return []
   return [...new Set(inputs.versions)].flatMap((work) => {
     const { at, setWhile } = inputs.labTime(work)
@@ -31,11 +23,11 @@ export function findAssumptions(inputs: Inputs): Assumption[] {
       checkTimeOfDay(work, at, inputs),
       checkVersions(work, at, inputs) ?? checkResponses(work, at, inputs),
     ]
-    return findings.flatMap((each) => (each ? { ...each, key: `${each.kind} ${uploadId(work)} ${at}` } : []))
+    return findings.flatMap((each) => (each ? { ...each, facts: `${each.kind} ${uploadId(work)} ${at}` } : []))
   })
 }
 
-type Finding = Omit<Assumption, 'key'> | undefined
+type Finding = Omit<TimeDoubt, 'facts'> | undefined
 
 /** A roster has one time for each student, which goes to their newest upload, even if that's only a report. */
 function checkFileDate(work: LabSubmission, at: number, inputs: Inputs): Finding {
@@ -49,12 +41,12 @@ function checkFileDate(work: LabSubmission, at: number, inputs: Inputs): Finding
   const retime = (each: LabSubmission): number | undefined =>
     hasFileDate(each) ? Math.min(handedIn, each.receipt?.readAt ?? handedIn) : undefined
   if (!changesBest(work, retime, inputs)) return undefined
-  const reasons = [
+  const details = [
     `"${uploadName(work)}" counts as submitted at its file date, ${describeTime(at, settings.timeZone)}, ` +
       `but the roster has ${describeTime(handedIn, settings.timeZone)} for ${displayName(submitter)}, which would cost points`,
-    `if that's another upload's time, do nothing, but if it's this code's, grade again with ${setTimeOption(work, handedIn, settings.timeZone)}`,
+    `if that's this code's time, and not another upload's, grade again with ${setTimeOption(work, handedIn, settings.timeZone)}`,
   ]
-  return { kind: 'file date', reasons }
+  return { kind: 'file date', details }
 }
 
 function checkTimeOfDay(work: LabSubmission, at: number, inputs: Inputs): Finding {
@@ -62,11 +54,11 @@ function checkTimeOfDay(work: LabSubmission, at: number, inputs: Inputs): Findin
   if (!isDateOnly(text)) return undefined
   const startOfDay = addDays(at, -1, inputs.settings.timeZone) + 1
   if (!wouldGain(work, startOfDay, inputs)) return undefined
-  const reasons = [
+  const details = [
     `the roster has only a date, "${text}", which counts as the end of that day, but an earlier time would cost fewer points`,
     "add the time of day in the assignment's roster, and grade again",
   ]
-  return { kind: 'time of day', reasons }
+  return { kind: 'time of day', details }
 }
 
 /** A form puts all of a student's files in one submission, which gets the time of their last response. */
@@ -76,12 +68,12 @@ function checkVersions(work: LabSubmission, at: number, inputs: Inputs): Finding
     versions.some((each) => contentHash(each) === hash && isGiven(labTime(each)) && labTime(each).at! < at)
   const other = work.passedOver?.find(({ hash }) => !isStored(hash))
   if (other === undefined || labTime(work).from === 'platform' || !wouldGain(work, 0, inputs)) return undefined
-  const reasons = [
+  const details = [
     `"${uploadName(work)}" counts as submitted at ${describeTime(at, settings.timeZone)}, which costs points, ` +
       'but it has several versions of this lab, and one may have been submitted earlier',
     `to grade another, put its time in the assignment's roster, with a "submission" such as ${uploadName(work)}/${other.path}`,
   ]
-  return { kind: 'version', reasons }
+  return { kind: 'version', details }
 }
 
 /** If a student has an upload without a time, their earlier response is more likely that one's. */
@@ -92,12 +84,12 @@ function checkResponses(work: LabSubmission, at: number, inputs: Inputs): Findin
   if (first === undefined || times.some((time) => isGiven(time) && time.at <= first)) return undefined
   const isLikeliest = !isGiven(labTime(work)) || times.every(isGiven)
   if (!isLikeliest || first >= at || !wouldGain(work, first, inputs)) return undefined
-  const reasons = [
+  const details = [
     `"${uploadName(work)}" counts as submitted at ${describeTime(at, settings.timeZone)}, ` +
       `but the roster also has a row at ${describeTime(first, settings.timeZone)}, which would cost fewer points`,
     `if that's the time of this code, grade again with ${setTimeOption(work, first, settings.timeZone)}`,
   ]
-  return { kind: 'response', reasons }
+  return { kind: 'response', details }
 }
 
 function wouldGain(work: LabSubmission, earlierAt: number, inputs: Inputs): boolean {

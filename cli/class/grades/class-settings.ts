@@ -1,16 +1,10 @@
 import type { Revisions } from '../../grading/lab/revisions.ts'
 import type { SavedOptions } from '../grade-options.ts'
+import type { Message } from '../messages/message.ts'
 import type { LateRule } from './late-rule.ts'
 import type { Student } from '../roster/student.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import type { TermRules } from '../term/term-rules.ts'
-
-/** Something that a run assumed about an assignment, and that can change grades. */
-export interface Doubt {
-  readonly assignment: string
-  /** Sentences that are safe to print. */
-  readonly text: string
-}
 
 /**
  * The settings that a class or one of its assignments is graded under. They're identical for all of its shards, apart
@@ -56,6 +50,8 @@ export interface ClassSettings {
   readonly anyway?: boolean
   /** When the submissions were read, in ms since 1970. Students whose extension hadn't expired get no grade yet. */
   readonly asOf?: number
+  /** The time of that run, whatever `--as-of` says. Optional in class state 3. */
+  readonly readAt?: number
   /**
    * For each submission, the path prefix that makes the platform deliver a feedback file to the student who submitted
    * it.
@@ -65,10 +61,8 @@ export interface ClassSettings {
   readonly savedOptions?: Partial<SavedOptions>
   /** Set if flags gave the deadlines, and 23:59 was read as the end of that day. Optional in class state 3. */
   readonly includesLastMinute?: true
-  /** A summary of the submissions that were found, as sentences. Optional in class state 3. */
-  readonly summary?: readonly string[]
-  /** The doubts that only reading the downloads can show. Absent if there are none. */
-  readonly doubts?: readonly Doubt[]
+  /** The questions and notes that only reading the files can show. Optional in class state 3. */
+  readonly messages?: readonly Message[]
   /** Whether the run was meant to prepare oral exams. Optional in class state 3. */
   readonly oralExams?: boolean
   /** The revisions of the labs that this class was given. Optional in class state 3. */

@@ -1,9 +1,7 @@
-import { platformEntries, type ExportRecord } from '../history/platform-grades.ts'
-import type { PlatformDoubt } from '../outputs/platform-doubts.ts'
+import { ask, skip, type Message } from '../messages/message.ts'
 import { studentWithId, type Student } from '../roster/student.ts'
 import { isGradable, uploadName, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
 import { findAssumptions } from './assumed-times.ts'
-import type { Doubt } from './class-settings.ts'
 import {
   allowedVersions,
   bestWork,
@@ -13,26 +11,22 @@ import {
   type VersionScore,
 } from './counted-work.ts'
 import { gradeStudent, type AssignmentInputs } from './grade-student.ts'
+import { findLabMessages } from './lab-messages.ts'
 import { measureLateness, type LabLateness, type LateDayUse } from './lateness.ts'
-import { findOwnership, type UnmatchedSubmission } from './ownership.ts'
+import { describeUnmatched, findOwnership, type UnmatchedSubmission } from './ownership.ts'
 import { applyPenalty } from './points.ts'
-import { findReviews, type Review } from './reviews.ts'
 import type { StudentGrade } from './student-grade.ts'
-import { findTimeNotes, reliesOnFileDates } from './time-notes.ts'
-import { labTimes, newestFirst, uploadOrder } from './upload-times.ts'
+import { findTimeDoubts } from './time-doubts.ts'
+import { topics } from './unclear-uploads.ts'
+import { labTimes, newestFirst } from './upload-times.ts'
 
 export interface ClassGrades {
   /** Every student's grade, in roster order, or in submission order if there's no roster. */
   readonly all: readonly StudentGrade[]
   /** Submissions that we couldn't match to a student with certainty. */
   readonly unmatched: readonly UnmatchedSubmission[]
-  /** The grades that may be too low, in the order of `all`. */
-  readonly reviews: readonly Review[]
-  /** The reviews of uploads and times that still apply, but were listed before the latest lab was graded. */
-  readonly earlierReviews?: readonly Review[]
-  /** The entries on the platform that the instructor should review. */
-  readonly platformDoubts?: readonly PlatformDoubt[]
-  readonly doubts?: readonly Doubt[]
+  /** Includes the questions that have been settled since. */
+  readonly messages: readonly Message[]
   /** What the grades are based on, by student ID. Only a single assignment's grades have it. */
   readonly work?: ReadonlyMap<string, readonly CountedWork[]>
 }
@@ -41,8 +35,6 @@ export interface GradeInputs extends AssignmentInputs {
   readonly labSubmissions: readonly LabSubmission[]
   /** The names of the submissions in all assignments. Without a roster, these are the students. */
   readonly submitters?: readonly string[]
-  /** What we've written to the platform, by student ID. */
-  readonly exports?: ReadonlyMap<string, ExportRecord>
 }
 
 /** Assigns each submission to its students and computes every student's grade for one assignment. */
@@ -54,7 +46,14 @@ export function computeGrades(
   const results = students.map((student) => grade(student, findLateDays?.(student) ?? { days: 0 }))
   const all = results.map((result) => result.grade)
   const work = new Map(results.map((result) => [result.grade.student.id, result.work]))
-  return { all, unmatched, work, reviews: results.flatMap((result) => result.findReviews()) }
+  const ownerless = unmatched.map((each) =>
+    ask(topics.unmatched, { facts: each.name, details: [describeUnmatched(each)] }),
+  )
+  const messages = [
+    ...(inputs.settings.anyway ? ownerless.map(skip) : ownerless),
+    ...results.flatMap((result) => result.findMessages()),
+  ]
+  return { all, unmatched, work, messages }
 }
 
 /**
@@ -84,7 +83,7 @@ interface StudentResult {
   readonly work: readonly CountedWork[]
   /** Whether any version has a late penalty, including those that don't count. */
   readonly hasPenalty: () => boolean
-  readonly findReviews: () => Review[]
+  readonly findMessages: () => Message[]
 }
 
 /** Works out once what all of the assignment's students share. */
@@ -100,9 +99,7 @@ function createGrader(inputs: GradeInputs): Grader {
   const ownership = findOwnership(settings, names, students)
   const { unmatched } = ownership
   const labTime = labTimes(timed, ownership)
-  const order = uploadOrder(current, ownership)
   const byAge = newestFirst(current, ownership)
-  const usesFileDates = reliesOnFileDates(current.filter(isGradable).map(labTime), settings.due)
 
   const grade = (student: Student, lateDays: LateDayUse): StudentResult => {
     const owned = ownership.owned.get(student.id) ?? []
@@ -133,42 +130,28 @@ function createGrader(inputs: GradeInputs): Grader {
       ...(ownership.owners.get(uploadName(version)) ?? []),
     ]
     const work = settings.labs.map((lab): CountedWork => {
-      const newest = countedWork(lab, labSubmissions, settings)
+      const newest = countedWork(lab, labSubmissions)
       if (newest.labSubmission === undefined || !isGradable(newest.labSubmission)) return newest
       const owners = ownership.owners.get(newest.labSubmission.submission) ?? []
       const versions = allowedVersions(newest.labSubmission, { candidates, owners }).map(firstCopyOf)
-      const times = { versions, labTime, scoreAt, settings, usesFileDates, findSubmitters }
-      const notes = { timeNotes: findTimeNotes(times), assumptions: findAssumptions(times) }
+      const times = { versions, labTime, scoreAt, settings, findSubmitters }
+      const timeDoubts = [...findTimeDoubts(times), ...findAssumptions(times)]
       const best = bestWork(newest, { candidates, owners, assess })
-      return { ...best, versions, upload: firstCopyOf(best.labSubmission!), ...notes }
+      return { ...best, versions, upload: firstCopyOf(best.labSubmission!), timeDoubts }
     })
-    const { sheet, labs } = settings
-    const entered = sheet ? platformEntries(sheet, labs, student.id, inputs.exports?.get(student.id)) : []
-    const own = { student, work, labSubmissions, untimed, labTime, order, unmatched, entered, lateDays }
+    const own = { student, work, labSubmissions, untimed, labTime, unmatched, lateDays }
     const result = gradeStudent(inputs, own)
+    const assessBest = (version: LabSubmission): number =>
+      applyPenalty(inputs.findMaxPoints(version.lab), measure(version).penalty)
+    const all = { ...own, labSubmissions: candidates, report, assess, assessBest, settings }
     return {
       grade: result,
       work,
       hasPenalty: () => candidates.some((each) => each.missing === undefined && measure(each).penalty > 0),
-      findReviews: () => [
-        ...findReviews(result, { ...own, labSubmissions: candidates, report, assess, settings }),
-        ...(entered.length === 0 ? [] : reviewZeros(result, gradeStudent(inputs, { ...own, entered: [] }))),
-      ],
+      findMessages: () => findLabMessages(result, all),
     }
   }
   return { students, unmatched, grade }
-}
-
-/**
- * A platform can enter a 0 by itself, so that doesn't settle a grade that would otherwise wait. Any other number does,
- * and drops this review when it replaces the score.
- */
-function reviewZeros({ student, parts }: StudentGrade, withoutEntries: StudentGrade): Review[] {
-  const doubt = withoutEntries.question ?? "the student's deadline hasn't passed"
-  const reasons = ['the 0 is from the platform, so clear it there if it was entered automatically', doubt]
-  return parts
-    .filter(({ entered, score }, i) => entered !== undefined && score === 0 && withoutEntries.parts[i]!.score === null)
-    .map((grade) => ({ student, lab: grade.lab, grade, reasons, isQuestion: false }))
 }
 
 /** Without a roster, anyone who submitted work for any assignment is a student. */

@@ -1,4 +1,3 @@
-import type { PlatformEntry } from '../history/platform-grades.ts'
 import type { Student } from '../roster/student.ts'
 import {
   contentHash,
@@ -8,12 +7,9 @@ import {
   type SubmissionTime,
 } from '../submissions/lab-submission.ts'
 import { isChosenBy } from '../submissions/match-students.ts'
-import type { Assumption } from './assumed-times.ts'
-import type { ClassSettings } from './class-settings.ts'
 import type { LateDayUse } from './lateness.ts'
 import type { UnmatchedSubmission } from './ownership.ts'
-import type { TimeNote } from './time-notes.ts'
-import type { UploadOrder } from './upload-times.ts'
+import type { TimeDoubt } from './time-doubts.ts'
 
 /** The lab submission that a student's grade for one lab is based on. */
 export interface CountedWork {
@@ -28,8 +24,7 @@ export interface CountedWork {
   readonly versions?: readonly LabSubmission[]
   /** The one of those that counts. */
   readonly upload?: LabSubmission
-  readonly timeNotes?: readonly TimeNote[]
-  readonly assumptions?: readonly Assumption[]
+  readonly timeDoubts?: readonly TimeDoubt[]
 }
 
 /** The inputs to one student's grade. */
@@ -40,30 +35,21 @@ export interface StudentInputs {
   /** The work from every submission that might count, newest first. */
   readonly labSubmissions: readonly LabSubmission[]
   readonly labTime: (labSubmission: LabSubmission) => SubmissionTime
-  readonly order: UploadOrder
   /** The uploads that could raise the grade, depending on their unknown times. */
   readonly untimed: readonly LabSubmission[]
   readonly unmatched: readonly UnmatchedSubmission[]
-  /** The student's existing grades and statuses in the platform's gradebook. */
-  readonly entered: readonly PlatformEntry[]
   readonly lateDays: LateDayUse
 }
 
 /**
- * Picks the newest submission that has work for the lab, because students often submit each lab separately. If a newer
- * submission is ambiguous, we don't fall back to an older one, since the instructor has to look at it. With --anyway,
- * they won't, so older readable work is better than a zero.
+ * Picks the newest submission that has readable work for the lab, because students often submit each lab separately.
  *
  * @param labSubmissions the student's submissions for all labs, newest first
  */
-export function countedWork(
-  lab: string,
-  labSubmissions: readonly LabSubmission[],
-  { anyway }: Pick<ClassSettings, 'anyway'> = {},
-): CountedWork {
+export function countedWork(lab: string, labSubmissions: readonly LabSubmission[]): CountedWork {
   const forLab = labSubmissions.filter((labSubmission) => labSubmission.lab === lab)
   const found = forLab.filter(({ missing }) => missing === undefined || missing === 'unclear')
-  const newest = found.find(({ missing }) => !anyway || missing === undefined) ?? found[0]
+  const newest = found.find(({ missing }) => missing === undefined) ?? found[0]
   if (newest === undefined) {
     return { lab, labSubmission: forLab.find(({ missing }) => missing === 'untouched') ?? forLab[0], isWork: false }
   }

@@ -4,9 +4,8 @@ import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts
 import { unknownTime } from '../submissions/upload.ts'
 import type { ClassSettings } from './class-settings.ts'
 import { newestChallengeAttempt, type CountedWork, type StudentInputs } from './counted-work.ts'
-import { fixedGrades, noGrade, type LabOutcome } from './fixed-grades.ts'
 import { measureLateness } from './lateness.ts'
-import { pendingGrade } from './pending-grades.ts'
+import { describePendingDeadline, unidentifiedRemark } from './pending-grades.ts'
 import { applyPenalty, meanPenalty, totalPoints } from './points.ts'
 import { gradeRemarks } from './remarks.ts'
 import { onScale, type LabGrade, type ManualGrade, type StudentGrade } from './student-grade.ts'
@@ -24,6 +23,10 @@ export interface AssignmentInputs {
   readonly findMaxPoints: (lab: string) => number
 }
 
+type LabOutcome = Omit<LabGrade, 'lab' | 'max'>
+
+const noGrade: LabOutcome = { points: null, score: null, isGraded: false }
+
 /** Turns the work that counts into one student's grade for one assignment. */
 export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs): StudentGrade {
   const { settings, report, findMaxPoints, manualGrades = [], excused = [], unidentified = [] } = assignment
@@ -34,19 +37,22 @@ export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs
   const lateness = times.map((time) => measureLateness(student, time, settings, lateDays.days))
   const latest = times.reduce((a, b) => ((b.at ?? 0) > (a.at ?? 0) ? b : a), unknownTime)
 
-  const scaled = manualGrades.map((grade) => onScale(grade, findMaxPoints(grade.lab)))
-  const isUnidentified = unidentified.includes(student.id)
-  const entered = isUnidentified || excused.includes(student.id) ? [] : inputs.entered
-  const fixed = fixedGrades({ ...inputs, entered, manualGrades: scaled })
-  const settled = settings.labs.filter((lab) => fixed.get(lab)?.byHand !== undefined)
+  const own = manualGrades.filter((grade) => grade.student === student.id)
+  const manual = new Map(own.map((grade) => [grade.lab, onScale(grade, findMaxPoints(grade.lab))]))
+  const settled = settings.labs.filter((lab) => manual.has(lab))
   const isExcused = excused.includes(student.id) && settled.length === 0 && !work.some(({ isWork }) => isWork)
-  const isDecided = isExcused || settings.labs.every((lab) => fixed.has(lab))
-  const pending = isDecided ? undefined : pendingGrade({ ...inputs, settings, settled, isUnidentified })
+  const isDecided = isExcused || settled.length === settings.labs.length
+  const reasonToWait = unidentified.includes(student.id)
+    ? unidentifiedRemark
+    : describePendingDeadline(inputs, settings)
+  const pending = isDecided ? undefined : reasonToWait
 
   const spent = lateDays.days === 0 ? {} : { lateDays: lateDays.days }
   const parts = work.map((each, i): LabGrade => {
     const automatic = isExcused || pending ? noGrade : gradeWork(each, labs[i]!, lateness[i]!.penalty)
-    return { lab: each.lab, max: findMaxPoints(each.lab), ...(fixed.get(each.lab) ?? automatic), ...spent }
+    const byHand = manual.get(each.lab)
+    const outcome = byHand ? { points: byHand.points, score: byHand.points, isGraded: true, byHand } : automatic
+    return { lab: each.lab, max: findMaxPoints(each.lab), ...outcome, ...spent }
   })
   const penalties = parts.map(({ points }, i) => ({ points, penalty: lateness[i]!.penalty }))
   const details = { ...inputs, settings, submission, labs, parts, lateness, pending }
@@ -63,9 +69,6 @@ export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs
     points: totalPoints(parts.map(({ points }) => points)),
     score: totalPoints(parts.map(({ score }) => score)),
     max: sum(parts.map(({ max }) => max)),
-    question: pending?.question,
-    unclearLabs: pending?.unclearLabs,
-    timeAdvice: pending?.timeAdvice,
     isExcused: isExcused ? true : undefined,
     remarks: isExcused ? ['excused'] : gradeRemarks(details),
   }

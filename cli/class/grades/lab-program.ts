@@ -1,24 +1,21 @@
-/** The facts behind what the review list says about an upload's code. No grade or time depends on them. */
+/** The facts behind what a question says about an upload's code. No grade or time depends on them. */
 import { posix } from 'node:path'
 import { findProgram } from '../../../course/labs/program.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
 import { rootFilesOf } from '../../grading/languages/language.ts'
 import { contentHash, type LabSubmission, type SubmittedFile } from '../submissions/lab-submission.ts'
-import { formerTimes, timeOf } from '../submissions/upload.ts'
 
 /** Compares the code that two uploads of a lab run. Their hashes also cover the files that only lie beside it. */
 export function haveSameProgram(a: LabSubmission, b: LabSubmission): boolean {
   return contentHash({ files: programFiles(a) }) === contentHash({ files: programFiles(b) })
 }
 
-/**
- * Whether one of an upload's former times may belong to a version without a helper. `recordUploads` hands that version's
- * time on once we find the helper, and doesn't store which of the times it was.
- */
-export function mayHaveGainedHelper(upload: LabSubmission): boolean {
-  const time = timeOf(upload)
-  const hasInheritedTime = [time, ...formerTimes(time)].some(({ inheritedAt }) => inheritedAt !== undefined)
-  return hasInheritedTime && programFiles(upload).length > 1
+/** Whether an upload imports a file that it has under another path, or had files outside its directory, which we don't store. */
+export function mayLackMovedHelper(upload: LabSubmission): boolean {
+  const used = programFiles(upload)
+  const isImported = ({ path }: SubmittedFile): boolean =>
+    used.some(({ text }) => text.toLowerCase().includes(`/${posix.parse(path).name.toLowerCase()}`))
+  return upload.skipped !== undefined || upload.files.some((file) => !used.includes(file) && isImported(file))
 }
 
 function programFiles({ lab, files }: LabSubmission): readonly SubmittedFile[] {

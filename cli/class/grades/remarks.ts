@@ -8,7 +8,6 @@ import { describeTime } from '../term/format-time.ts'
 import type { CountedWork, StudentInputs } from './counted-work.ts'
 import { describeLatePenalty, type LabLateness } from './lateness.ts'
 import type { LabGrade } from './student-grade.ts'
-import { unidentifiedRemark, type PendingGrade } from './pending-grades.ts'
 
 /** The details of one student's grade. `work`, `labs`, `parts`, and `lateness` are in the order of the class's labs. */
 export interface GradeDetails extends StudentInputs {
@@ -17,14 +16,16 @@ export interface GradeDetails extends StudentInputs {
   readonly labs: readonly (LabReport | null)[]
   readonly parts: readonly LabGrade[]
   readonly lateness: readonly LabLateness[]
-  readonly pending: PendingGrade | undefined
+  /** Why there's no grade yet. */
+  readonly pending: string | undefined
 }
 
 /** Explains anything unexpected about a grade to the student and the instructor. Remarks have no final period. */
 export function gradeRemarks(details: GradeDetails): string[] {
   const { settings, submission, work, labs, parts, pending } = details
   return [
-    ...statusRemarks(details),
+    ...(pending === undefined ? [] : [pending]),
+    ...(pending === undefined && details.labSubmissions.length === 0 ? ['nothing submitted'] : []),
     ...parts.flatMap(({ lab, byHand }) =>
       byHand === undefined
         ? []
@@ -34,7 +35,7 @@ export function gradeRemarks(details: GradeDetails): string[] {
     ...lateRemarks(details),
     ...work.flatMap((each, i) => versionRemarks(each, parts[i]!)),
     ...work.flatMap(({ labSubmission }) =>
-      labSubmission === undefined ? [] : submissionRemarks(labSubmission, submission, pending),
+      labSubmission === undefined ? [] : submissionRemarks(labSubmission, submission),
     ),
     ...labs.flatMap((lab, i) => {
       const wasGraded = work[i]!.labSubmission?.trouble === undefined && parts[i]!.byHand === undefined
@@ -43,19 +44,6 @@ export function gradeRemarks(details: GradeDetails): string[] {
     ...uncountedRemarks(details),
     ...settings.labs.flatMap((lab, i) => (work[i]!.isWork && labs[i] === null ? [`${lab}: not graded yet`] : [])),
   ]
-}
-
-function statusRemarks({ settings, labSubmissions, parts, pending }: GradeDetails): string[] {
-  const entries = new Set(parts.flatMap(({ entered, score }) => (score === null ? (entered ?? []) : [])))
-  const remarks = [...entries].map(
-    (entry) => `nothing submitted, so Peerlab kept the platform's entry "${safeLine(entry, 60)}"`,
-  )
-  const { isUnidentified, until, question } = pending ?? {}
-  if (isUnidentified) remarks.push(unidentifiedRemark)
-  if (until !== undefined) remarks.push(`no grade yet: the deadline is ${describeTime(until, settings.timeZone)}`)
-  if (question !== undefined) remarks.push(`no grade yet: ${question}`)
-  if (remarks.length === 0 && labSubmissions.length === 0) remarks.push('nothing submitted')
-  return remarks
 }
 
 /** Names the submissions that don't count for any lab, unless they only repeat code that does. */
@@ -74,19 +62,14 @@ function versionRemarks({ lab, newestScore }: CountedWork, { score, byHand }: La
   return [`${lab}: an earlier version counts, because the newest one would score ${formatNumber(newestScore)}`]
 }
 
-function submissionRemarks(
-  labSubmission: LabSubmission,
-  submission: string | null,
-  pending: PendingGrade | undefined,
-): string[] {
+function submissionRemarks(labSubmission: LabSubmission, submission: string | null): string[] {
   const { lab, trouble, remarks = [] } = labSubmission
   const source = uploadName(labSubmission)
-  const isInQuestion = pending?.question?.startsWith(`${lab}: ${trouble}`) === true
   return [
     ...(source === submission || submission === null
       ? []
       : [`graded from an earlier submission (${fullLine(source)})`]),
-    ...(trouble === undefined || isInQuestion ? [] : [trouble]),
+    ...(trouble === undefined ? [] : [trouble]),
     ...remarks,
   ].map((text) => `${lab}: ${text}`)
 }

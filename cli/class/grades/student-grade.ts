@@ -44,6 +44,8 @@ export interface LabGrade {
   readonly entered?: string
   /** Set if `score` comes from a grade that the instructor entered on the platform. */
   readonly isFromPlatform?: true
+  /** Set if the grade is empty because of an open question. */
+  readonly isWithheld?: true
   /** The free late days that the student spends on the lab's assignment. Absent if there are none. */
   readonly lateDays?: number
 }
@@ -75,18 +77,15 @@ export interface StudentGrade {
   /** The points after the late penalty, rounded to two decimal places. */
   readonly score: number | null
   readonly max: number
-  /** The ambiguity that the instructor must resolve before the student gets a grade. Has no final period. */
+  /** Set if the grade is empty until the instructor answers a question. Has no final period. */
   readonly question?: string | undefined
-  /** If there's a question, the labs whose work may be in a file that wasn't graded. */
-  readonly unclearLabs?: readonly string[] | undefined
-  /** If there's a question and several assignments, the labs of those that have one. */
-  readonly questionedLabs?: readonly string[] | undefined
-  /** If the question is about an upload's time, how the instructor can answer it. */
-  readonly timeAdvice?: readonly string[] | undefined
   /** Set if the student has no grade because they're excused and have no work. */
   readonly isExcused?: true | undefined
   readonly remarks: readonly string[]
 }
 
 /** A student's total, and their grade for each lab, exam, and imported assignment. */
-export type GradeRow = Pick<StudentGrade, 'student' | 'score' | 'parts'>
+export interface GradeRow extends Pick<StudentGrade, 'student' | 'score' | 'parts'> {
+  /** Whether the total is empty because of an open question. */
+  readonly isWithheld?: boolean
+}

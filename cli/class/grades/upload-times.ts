@@ -6,7 +6,7 @@ import { labCodeHasher } from './lab-code.ts'
 import type { Ownership } from './ownership.ts'
 
 /** Compares two submissions. Positive if the first is newer or the roster selects it, and 0 if we can't tell. */
-export type UploadOrder = (a: string, b: string) => number
+type UploadOrder = (a: string, b: string) => number
 
 /**
  * Determines when each submission was made. The download may have a time for each submission, and the roster may have
@@ -61,7 +61,7 @@ export function labTimes(
   }
 }
 
-export function uploadOrder(labSubmissions: readonly LabSubmission[], ownership: Ownership): UploadOrder {
+function uploadOrder(labSubmissions: readonly LabSubmission[], ownership: Ownership): UploadOrder {
   const inDownload = downloadTimes(labSubmissions)
   const withRoster = submissionTimes(labSubmissions, ownership)
   const findOwners = (name: string): readonly Student[] => ownership.owners.get(name) ?? []

@@ -12,8 +12,7 @@ const codes = { error: 1, ioError: 10, corrupt: 11, full: 13, notADatabase: 26 }
 
 export class DamagedDatabase extends UsageError {
   constructor(message: string, path: string, cause?: unknown) {
-    const move = 'To start over, move this file and any journal out of the way, or choose another directory with --out.'
-    super(message, `${describeRecovery(path)}\n${move}`, cause)
+    super(message, describeRecovery(path), cause)
   }
 }
 
@@ -33,15 +32,15 @@ export function explainDatabaseError(error: unknown, action: 'open' | 'read' | '
   return new ExecutionError(problem, fix, error)
 }
 
-/** Says what's lost with a database, and how to get it back. */
+/** Says how to get a database back, and what's lost without it. */
 export function describeRecovery(path: string): string {
   return [
-    'Without the database, grading starts over: it loses your manual grades, corrected times, saved options, ' +
-      'lab revisions, and any uploads that your files no longer have.',
     `If you have your own copy, move any existing ${basename(path)} and its journal out of the way, put your copy in its place, and grade again.`,
     ...suggestBackup(path),
     'A copy or a backup lacks your later changes, even if grading then says that no grades have changed. ' +
       'To find them, save the earlier gradebook.csv, and compare it with the gradebook that you get after recovering.',
+    'To start over, move everything but frozen-sheets out of the results directory. That loses your manual grades, answers, ' +
+      'corrected times, saved options, lab revisions, and any uploads that your files no longer have.',
   ].join('\n')
 }
 

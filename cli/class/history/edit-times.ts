@@ -6,17 +6,15 @@ import { formatNames } from '../../shared/format-names.ts'
 import { findStudent } from '../edit-class.ts'
 import type { GradingRequest } from '../grade-options.ts'
 import { formatDuration } from '../grades/lateness.ts'
-import { findOwnership } from '../grades/ownership.ts'
 import { parseDateOption } from '../parse-options.ts'
 import { parsePrintedTime } from '../roster/printed-time.ts'
 import { listStudents } from '../roster/student.ts'
 import { minuteMs, type DateOptions } from '../roster/timestamps.ts'
-import { wordingFor } from '../spell-option.ts'
+import { spellingFor } from '../spell-option.ts'
 import type { LabSubmission, SubmissionTime } from '../submissions/lab-submission.ts'
 import { isGiven, isInDoubt, timeOf, unknownTime } from '../submissions/upload.ts'
-import { labAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { DeclaredLabs, GradingDeclaration } from '../term/declaration.ts'
-import { describeTime, formatExactTime } from '../term/format-time.ts'
+import { describeTime } from '../term/format-time.ts'
 import { findUploads, setTimeOption } from './upload-ids.ts'
 import { findListedTime, isSetAside } from './upload-states.ts'
 
@@ -29,16 +27,10 @@ export interface TimeEdit {
 
 export function parseTimeEdits(request: GradingRequest, declaration: GradingDeclaration): TimeEdit[] {
   const { settings, dateOrder } = declaration
-  const dates = { zone: settings.timeZone, order: dateOrder, spell: wordingFor(settings).spell }
+  const dates = { zone: settings.timeZone, order: dateOrder, spell: spellingFor(settings) }
   const resets = request.resetTimes?.split('\n').map((text) => parseReset(text, declaration)) ?? []
   const times = request.setTime?.split('\n').map((text) => parseSetTime(text, dates)) ?? []
   return [...resets, ...times]
-}
-
-/** A student's lab in which an edit has changed a time. */
-export interface RetimedLab {
-  readonly student: string
-  readonly lab: string
 }
 
 /** Applies a run's edits, and keeps track of the submissions that each one changes. */
@@ -60,17 +52,6 @@ export class TimeEditor {
         result = edited
       }
       return result
-    })
-  }
-
-  /** Includes every member of an upload's group. */
-  listRetimed(term: StoredTerm): RetimedLab[] {
-    return labAssignments(term).flatMap(({ labs, settings }) => {
-      const edited = [...this.#changed.values()].flat().filter(({ lab }) => labs.includes(lab))
-      if (edited.length === 0) return []
-      return [...findOwnership(settings).owned].flatMap(([student, names]) =>
-        edited.filter(({ submission }) => names.includes(submission)).map(({ lab }) => ({ student, lab })),
-      )
     })
   }
 
@@ -145,14 +126,11 @@ function parseSetTime(text: string, dates: DateOptions): TimeEdit {
 
 function describeSetTime(upload: LabSubmission, at: number, zone: string | undefined): string {
   const { at: before } = timeOf(upload)
-  const isSameText = before !== null && before !== at && describeTime(before, zone) === describeTime(at, zone)
-  const describe = (time: number): string =>
-    isSameText ? `${formatExactTime(time, zone)} ${zone ?? 'UTC'}` : describeTime(time, zone)
-  const action = `Setting the time of ${listNames([upload])} (${upload.lab}) to ${describe(at)}.`
+  const action = `Setting the time of ${listNames([upload])} (${upload.lab}) to ${describeTime(at, zone)}.`
   if (before === null) return `${action} It had none.`
   if (at === before) return `${action} It had that time, which is now confirmed.`
   const distance = `${formatDuration(Math.abs(at - before))} ${before < at ? 'earlier' : 'later'}`
-  return `${action} It was ${describe(before)}, ${distance}. To go back, use ${setTimeOption(upload, before, zone)}`
+  return `${action} It was ${describeTime(before, zone)}, ${distance}. To go back, use ${setTimeOption(upload, before, zone)}`
 }
 
 function setTime(upload: LabSubmission, at: number, own: readonly LabSubmission[]): LabSubmission {

@@ -5,6 +5,7 @@ import { formatNames } from '../../shared/format-names.ts'
 import { findFreeName, FrozenSheets, listExamDirectories } from '../exam/frozen-sheets.ts'
 import { isSameScore } from '../grades/points.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
+import { note } from '../messages/message.ts'
 import { studentFileName } from '../outputs/file-names.ts'
 import { formerRows } from '../roster/identity.ts'
 import { formerGradeName } from '../roster/named-columns.ts'
@@ -24,7 +25,7 @@ export interface FollowOptions {
   readonly readScores: (declared: ScoredAssignment, stored: ScoredAssignment) => readonly Score[] | undefined
 }
 
-export interface FollowedAssignments extends Pick<Declaration, 'earlier' | 'remarks'> {
+export interface FollowedAssignments extends Pick<Declaration, 'earlier' | 'messages'> {
   /** The declared assignments, in order, with their sheets and the scores of the last run. */
   readonly assignments: readonly ScoredAssignment[]
 }
@@ -86,10 +87,10 @@ export function followAssignments(
   return {
     earlier: earlier && renameRecords(earlier, successors, removed),
     assignments,
-    remarks: [
+    messages: [
       ...[...pairs].flatMap(([{ name }, stored]) => (name === stored.name ? [] : describeRename(name, stored))),
       ...gone.flatMap((each) => (candidates.includes(each) ? [] : describeRemoval(each, earlier?.manualGrades ?? []))),
-    ],
+    ].map((text) => note(text)),
   }
 }
 
@@ -182,7 +183,9 @@ function renameRecords(
     ...history,
     labScores: rename(history.labScores),
     ...(history.maxima && { maxima: rename(history.maxima) }),
-    loweredFrom: rename(history.loweredFrom ?? {}),
+    answers: history.answers
+      ?.filter(({ grade }) => isKept(grade))
+      .map((each) => ({ ...each, grade: newKey(each.grade) })),
     ...(history.manualEdits && { manualEdits: rename(history.manualEdits) }),
     exported: history.exported.map((each) => ({
       ...each,

@@ -1,16 +1,19 @@
-import { formatNames } from '../../shared/format-names.ts'
 import { formatNumber } from '../../shared/format.ts'
-import { safeLine } from '../../../shared/safe-text.ts'
 import { isSameScore } from '../grades/points.ts'
 import type { GradeRow } from '../grades/student-grade.ts'
-import { displayName } from '../roster/student.ts'
+import { note, type Message } from '../messages/message.ts'
 import type { PastScore, StudentHistory } from './history.ts'
 
 type Scores = Pick<StudentHistory, 'score' | 'labScores' | 'maxima'>
 
-export function scoresOf({ score, parts }: GradeRow): Scores {
-  const labScores = Object.fromEntries(parts.map((part) => [part.lab, part.score]))
-  return { score, labScores, maxima: Object.fromEntries(parts.map((part) => [part.lab, part.max])) }
+/** A withheld grade keeps its last score, so that we can say what the answer has changed. */
+export function scoresOf({ score, parts, isWithheld }: GradeRow, before?: Scores): Scores {
+  const scores = parts.map((part) => [part.lab, part.isWithheld ? scoreIn(before, part.lab) : part] as const)
+  return {
+    score: isWithheld ? (before?.score ?? null) : score,
+    labScores: Object.fromEntries(scores.map(([lab, each]) => [lab, each.score])),
+    maxima: Object.fromEntries(scores.map(([lab, each], i) => [lab, each.max ?? parts[i]!.max])),
+  }
 }
 
 export function scoreIn(scores: Scores | undefined, lab: string): PastScore {
@@ -18,7 +21,7 @@ export function scoreIn(scores: Scores | undefined, lab: string): PastScore {
 }
 
 /** Whether the percentage is the same, even if the maximum has changed. */
-export function isUnchanged({ score, max }: PastScore, to: PastScore): boolean {
+function isUnchanged({ score, max }: PastScore, to: PastScore): boolean {
   return isSameScore(score && max && to.max ? score * (to.max / max) : score, to.score)
 }
 
@@ -29,7 +32,7 @@ export function formatScore({ score, max }: PastScore, otherMax?: number): strin
 }
 
 /**
- * Returns a line for every student whose grade differs from the previous gradebook.
+ * Lists every student whose grade differs from the previous gradebook.
  *
  * @param ignored new assignments and labs, which give every student a first grade
  */
@@ -37,27 +40,20 @@ export function gradeChanges(
   previous: ReadonlyMap<string, Scores>,
   grades: readonly GradeRow[],
   ignored: readonly string[] = [],
-): string[] {
-  const others: string[] = []
-  const changes = grades.flatMap((grade) => {
-    const before = previous.get(grade.student.id)
+): Message[] {
+  return grades.flatMap((grade) => {
+    const { student } = grade
+    const before = previous.get(student.id)
     if (before === undefined) return []
-    const after = scoresOf(grade)
+    const after = scoresOf(grade, before)
     const labs = [...new Set([...Object.keys(before.labScores), ...Object.keys(after.labScores)])]
     const changed = labs.filter((lab) => !isUnchanged(scoreIn(before, lab), scoreIn(after, lab)))
-    if (ignored.length > 0 && changed.every((lab) => ignored.includes(lab))) {
-      if (before.score !== after.score) others.push(displayName(grade.student))
-      return []
-    }
-    const changedLabs = changed.map((lab) => `${lab}: ${formatChange(scoreIn(before, lab), scoreIn(after, lab))}`)
-    const name = safeLine(displayName(grade.student), 100)
-    if (before.score === after.score) return changedLabs.length === 0 ? [] : [`  ${name}, ${changedLabs.join(', ')}`]
-    const details = labs.length > 1 && changedLabs.length > 0 ? ` (${changedLabs.join(', ')})` : ''
-    return [`  ${name}: ${formatChange(before, after)}${details}`]
+    if (ignored.length > 0 && changed.every((lab) => ignored.includes(lab))) return []
+    const ofLabs = changed.map((lab) => `${lab}: ${formatChange(scoreIn(before, lab), scoreIn(after, lab))}`).join(', ')
+    const ofTotal = `${formatChange(before, after)}${labs.length > 1 && ofLabs !== '' ? ` (${ofLabs})` : ''}`
+    const detail = before.score === after.score ? ofLabs : ofTotal
+    return detail === '' ? [] : note('Grades that changed:', { student, details: [detail] })
   })
-  if (changes.length === 0) return []
-  const note = `With the first grades for ${ignored.join(', ')}, the term grade also changed for ${formatNames(others)}.`
-  return ['Grades that changed:', ...changes, ...(others.length === 0 ? [] : [note])]
 }
 
 function formatChange(from: PastScore, to: PastScore): string {

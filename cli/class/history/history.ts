@@ -17,6 +17,29 @@ export interface ClassHistory {
   readonly written: readonly string[]
   /** The SHA-256 of each file as we wrote it, keyed by its path in the results directory. */
   readonly fileHashes: { readonly [path: string]: string }
+  /** The answers to the questions that aren't about a student. Like the next two, it's optional in class state 3. */
+  readonly answers?: readonly StoredAnswer[] | undefined
+  /** The keys of the last run's notes, which we don't print again. */
+  readonly seenNotes?: readonly string[] | undefined
+  readonly announced?: Announced | undefined
+}
+
+/** The instructor's word that a grade is right as it is. */
+export interface StoredAnswer {
+  /** The ID that the question had. */
+  readonly id: string
+  /** A lab or another grade. Empty if the question isn't about a student. */
+  readonly grade: string
+  /** The digest of the question's facts. */
+  readonly facts: string
+}
+
+/** What we've told the instructor to upload. */
+export interface Announced {
+  /** By path. */
+  readonly versions: { readonly [path: string]: string }
+  /** The paths in the last list that had any. */
+  readonly latest: readonly string[]
 }
 
 export interface StudentHistory {
@@ -26,19 +49,11 @@ export interface StudentHistory {
   readonly labScores: { readonly [lab: string]: number | null }
   /** What each of those scores is out of. In class state 3, a lab may have none. */
   readonly maxima?: { readonly [lab: string]: number }
-  /** The previous scores of the grades that went down, for the review list. */
-  readonly loweredFrom?: { readonly [lab: string]: PastScore }
   /** When each manual grade was set or removed, in ISO 8601. Optional in class state 3. */
   readonly manualEdits?: { readonly [lab: string]: readonly string[] } | undefined
-  /** The late days in the latest gradebook. Absent if the student spent none. */
-  readonly lateDays?: { readonly [lab: string]: number }
-  /** `lateDays` before the student's grades last changed, which shows where a day has moved. */
-  readonly formerLateDays?: { readonly [lab: string]: number }
-  /** The keys of the last run's reviews of submission times, and whether it listed each one. */
-  readonly timeReviews?: { readonly [key: string]: boolean } | undefined
+  /** Optional in class state 3. */
+  readonly answers?: readonly StoredAnswer[] | undefined
   readonly exported: readonly ExportedGrades[]
-  /** Fingerprints of the feedback comments that we wrote for the platform. */
-  readonly comments: readonly string[]
 }
 
 export interface PastScore {
@@ -47,17 +62,19 @@ export interface PastScore {
   readonly max?: number | undefined
 }
 
-/** The values that we're allowed to overwrite in one cell of the platform's gradebook. */
+/** What we've written for one cell of the platform's gradebook. */
 export interface ExportedGrades {
   readonly column: string
   readonly labs: readonly string[]
-  /**
-   * The values, oldest first. There can be several because we can't tell which of our exports the instructor has
-   * imported.
-   */
+  /** Those of our values that an export could still show, oldest first. We can't tell which the instructor has imported. */
   readonly values: readonly string[]
-  /** Set if the last run had no grade for the cell. */
-  readonly isWithheld?: true
+  /**
+   * Those of them that we may overwrite, besides the last: the one that the export showed, and any from before a manual
+   * grade. Like `seen`, it's optional in class state 3.
+   */
+  readonly replaceable?: readonly string[]
+  /** The other values that the cell has had, or that we've had for it. */
+  readonly seen?: readonly string[]
   /** Only a worksheet's cell has this. Optional in class state 3. */
   readonly offered?: OfferedRows
 }
@@ -66,7 +83,7 @@ export interface ExportedGrades {
 export interface OfferedRows {
   /** Identifies that state of the worksheet's row. */
   readonly shown: string
-  /** Each distinct grade, with its remark. */
+  /** Each distinct grade. */
   readonly versions: readonly string[]
 }
 
@@ -75,5 +92,7 @@ export interface StudentRecord {
   readonly manualGrades: readonly ManualGrade[]
   readonly history: StudentHistory | undefined
 }
+
+export const noHistory: StudentHistory = { score: null, labScores: {}, exported: [] }
 
 export const emptyHistory: ClassHistory = { students: [], formerStudents: [], written: [], fileHashes: {} }

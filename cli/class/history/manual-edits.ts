@@ -4,7 +4,7 @@ import { formatArgument } from '../../shared/format.ts'
 import { onScale, type ManualGrade } from '../grades/student-grade.ts'
 import { quoteStudentId } from '../shell-quote.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
-import type { StudentHistory } from './history.ts'
+import { noHistory, type StudentHistory } from './history.ts'
 
 export interface ManualEdit {
   readonly student: string
@@ -14,8 +14,6 @@ export interface ManualEdit {
   /** The times of this change and of those that it supersedes, in addition to the ones already stored. */
   readonly times: readonly string[]
 }
-
-const noHistory: StudentHistory = { score: null, labScores: {}, exported: [], comments: [] }
 
 export function applyManualEdit(stored: StoredTerm, edit: ManualEdit): StoredTerm {
   const { student, lab, grade } = edit

@@ -5,7 +5,8 @@ import { gradeTargets } from '../roster/lab-columns.ts'
 import { letterGradeName } from '../roster/named-columns.ts'
 import { normalizeGrade } from '../roster/read-cell.ts'
 import { letterFor, type LetterGrade } from '../term/term-rules.ts'
-import { valuesFor, type ExportRecord } from './platform-grades.ts'
+import type { ExportedGrades } from './history.ts'
+import { recordFor } from './platform-grades.ts'
 
 /** Canvas's default scheme, and the percentage that `GradingStandard#grade_to_score` gives each of its letters. */
 const defaultLetters = ['A', 'A-', 'B+', 'B', 'B-', 'C+', 'C', 'C-', 'D+', 'D', 'D-', 'F']
@@ -15,7 +16,7 @@ const defaultPercents = [100, 93, 89, 86, 83, 79, 76, 73, 69, 66, 63, 60]
 export function withOurLetters(
   sheet: ImportSheet,
   scales: readonly (readonly LetterGrade[])[],
-  exports: ReadonlyMap<string, ExportRecord>,
+  exports: ReadonlyMap<string, readonly ExportedGrades[]>,
 ): ImportSheet {
   const target = gradeTargets(sheet, [letterGradeName])[0]!
   const index = sheet.marks.indexOf(target.column)
@@ -24,15 +25,15 @@ export function withOurLetters(
   const readings = sheet.entries.map(([id, cells]) => {
     const entry = normalizeGrade(cells[index])
     const points = Number(entry)
-    const written = valuesFor(target, exports.get(id)?.exported ?? [])
+    const written = recordFor(target, exports.get(id) ?? []).values
     if (entry === '' || Number.isNaN(points) || written.includes(entry)) return {}
     // In a column that's worth no points, every letter comes back as 0.
-    if (target.column.max === 0 && points === 0) return { byScale: written[0] }
+    if (target.column.max === 0 && points === 0) return { byScale: written.at(-1) }
     const isAt = (percent: number): boolean => roundToHundredths((percent * max) / 100) === points
     const letters = scales.map((scale) => letterFor(roundToHundredths((100 * points) / max), { letters: scale })!)
     const defaultLetter = sheet.platform === 'canvas' ? defaultLetters[defaultPercents.findIndex(isAt)] : undefined
     return {
-      byScale: written.flatMap((value) => letters.filter((letter) => normalizeGrade(letter) === value))[0],
+      byScale: written.flatMap((value) => letters.filter((letter) => normalizeGrade(letter) === value)).at(-1),
       byDefault: written.find((letter) => letter === defaultLetter),
       fitsScale: isAt(100) || scales.flat().some(({ from }) => isAt(from - 1)),
       fitsDefault: defaultLetter !== undefined,

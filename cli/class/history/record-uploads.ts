@@ -96,7 +96,7 @@ function undoClearedTimes(
     const typed = timeOf(upload)
     const before = formerTimes(typed).find((time) => !isTyped(time)) ?? timeOf(shown)
     if (timeOf(shown).hasBlankOverride) return { ...upload, firstSubmitted: before }
-    // It may have been lost by accident, as in a new export, so we keep it for the review list.
+    // It may have been lost by accident, as in a new export, so we keep it to ask about.
     return { ...upload, firstSubmitted: { ...before, former: typed } }
   })
 }
@@ -140,7 +140,7 @@ function archive(upload: LabSubmission, { isInQuestion }: RecordOptions): LabSub
   return { ...upload, isArchived: true, ...(isInQuestion(upload) && { isProvisionallyArchived: true }) }
 }
 
-/** A moved helper may be newer than the upload that we stored without it, so the review list compares their times. */
+/** A moved helper may be newer than the upload that we stored without it, so a question compares their times. */
 function withTimeBeforeRepair(shown: LabSubmission, stored: readonly LabSubmission[]): LabSubmission {
   const hash = shown.unrepaired?.[shown.lab]?.hash ?? ''
   const readings = stored.filter((old) => shown.alternatives?.includes(contentHash(old)))

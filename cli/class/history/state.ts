@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
+import { withMessages, withReplaceableValues } from '../../migrations/class-messages.ts'
 import { upgradeVersion2, type OldClass } from '../../migrations/class-state-2.ts'
 import { withLastMinutes } from '../../migrations/last-minute.ts'
 import { oldTables, readOldClass } from '../../migrations/class-state-1.ts'
@@ -149,10 +150,10 @@ export class ClassState {
 
   /** Returns undefined if the database is still empty. The work is sorted by submission and lab. */
   read(): StoredTerm | undefined {
-    if (this.#old !== undefined) return this.#old.term && withLastMinutes(this.#old.term)
+    if (this.#old !== undefined) return this.#old.term && upgrade(this.#old.term)
     try {
       const term = this.#readTerm()
-      return term && withLastMinutes({ ...term, uploads: this.#readWork('SELECT json FROM uploads ORDER BY position') })
+      return term && upgrade({ ...term, uploads: this.#readWork('SELECT json FROM uploads ORDER BY position') })
     } catch (error) {
       throw explainDatabaseError(error, 'read', this.#path)
     }
@@ -268,6 +269,10 @@ export class ClassState {
     // The free pages still have the old format's deleted rows, including their absolute paths.
     this.#database.exec('VACUUM')
   }
+}
+
+function upgrade(term: StoredTerm): StoredTerm {
+  return withReplaceableValues(withMessages(withLastMinutes(term)))
 }
 
 function inStrings(convert: (text: string) => string): (key: string, value: unknown) => unknown {

@@ -8,7 +8,7 @@ import { followAssignments } from '../history/follow-assignments.ts'
 import { identifyStudents } from '../history/identify-students.ts'
 import { withStoredOwners } from '../history/stored-owners.ts'
 import { withPastOf } from '../roster/identity.ts'
-import { wordingFor } from '../spell-option.ts'
+import { spellingFor } from '../spell-option.ts'
 import { listVersions } from '../submissions/versions.ts'
 import { labAssignments, scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { Declaration, DeclaredLabs } from '../term/declaration.ts'
@@ -85,7 +85,7 @@ function mergeRevisions(earlier: ClassSettings, shards: ClassSettings): Revision
     if (isGradedIn(earlier) && revision > revisions[lab]!)
       throw new UsageError(
         `This class was given revision ${revisions[lab]} of ${lab}, but the shards were graded with revision ${revision}.`,
-        `Grade the shards again with ${wordingFor(shards).spell('revision', { [lab]: revisions[lab]! })}, or merge into a new directory.`,
+        `Grade the shards again with ${spellingFor(shards)('revision', { [lab]: revisions[lab]! })}, or merge into a new directory.`,
       )
     revisions[lab] = revision
   }

@@ -118,9 +118,18 @@ function checkSettings(first: Shard, other: Shard): void {
   compare('assignments', ({ assignments }) => assignments)
 }
 
-/** Drops what a shard remembers from its earlier runs, because another shard may be in a new directory. */
+/** Drops file dates, and what a shard remembers from its earlier runs, because another may be in a new directory. */
 function withoutPast(settings: unknown): unknown {
-  const remembered = ['missingRows', 'earlierRows', 'earlierNames', 'sheets', 'heldInputs', 'targets']
+  const remembered = [
+    'missingRows',
+    'earlierRows',
+    'earlierNames',
+    'sheets',
+    'heldInputs',
+    'targets',
+    'rivals',
+    'download',
+  ]
   return JSON.parse(
     JSON.stringify(settings ?? null, (key, value: unknown) => (remembered.includes(key) ? undefined : value)),
   )

@@ -5,7 +5,10 @@ export const classPageStyle = `${pageStyle}
 .answer { padding-left: 14px; white-space: nowrap; }
 .uploads td { white-space: normal; }
 .history td:first-child { white-space: normal; }
-.review div div + div { margin-top: 4px; }
+.message { overflow-wrap: anywhere; }
+.message + .message { margin-top: 10px; padding-top: 10px; border-top: 1px solid var(--line); }
+.message ul, .message p { margin: 6px 0 0; }
+.message code { display: block; margin-top: 6px; padding: 6px 10px; border-radius: 6px; background: var(--paper); white-space: pre-wrap; }
 @media screen and (max-width: 720px) {
   .wide table.grades { min-width: 0; font-size: 14px; }
   .grades td:first-child { min-width: 110px; white-space: normal; }
@@ -20,7 +23,7 @@ export const classPageStyle = `${pageStyle}
   .answers td[data-label]::before { color: var(--soft); content: attr(data-label) ' '; }
   .answers td[data-label] { text-align: left; }
   .history td:nth-child(3) { grid-column: 1 / 4; }
-  .uploads td:first-child { grid-row: span 3; }
+  .uploads td:first-child { grid-row: span 2; }
   .uploads td + td { grid-column: 2 / 4; }
   .histogram { margin: 8px 0; overflow: visible; }
   .histogram text { font-size: 32px; }

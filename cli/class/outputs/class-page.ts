@@ -14,11 +14,10 @@ import type { ClassSettings } from '../grades/class-settings.ts'
 import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 import { examsSection } from '../exam/exam-links.ts'
 import { medalsSection } from './medals.ts'
-import { platformDoubtSection } from './platform-doubts.ts'
-import { doubtSection, reviewSection } from './review-list.ts'
+import { notesSection, questionsSection } from './message-sections.ts'
+import type { Entry } from '../messages/describe.ts'
 import { bulletList, htmlPage, numberHeaders, tablePanel } from './html-page.ts'
 import { assignmentsSection, studentsSection } from './term-section.ts'
-import { uploadsSection, type Upload } from './uploads-section.ts'
 import { listIsolation } from './student-report.ts'
 import { roundToHundredths } from '../grades/points.ts'
 
@@ -31,14 +30,14 @@ export interface PageData {
   readonly failures: readonly FailureGroup[]
   readonly similarities: readonly LabSimilarity[]
   readonly settings: ClassSettings
-  /** The results directory, which the suggested commands name. */
-  readonly out: string
+  /** The questions and notes. */
+  readonly entries: readonly Entry[]
   /** The IDs of the students who have an oral exam page. Default: none. */
   readonly examined?: readonly string[]
   /** The names of the class file's exams that have sheets. Default: none. */
   readonly preparedExams?: readonly string[]
-  /** Default: none. */
-  readonly uploads?: readonly Upload[]
+  /** Only a class file has these. */
+  readonly files?: Markup | undefined
   /** Default: none. */
   readonly uploadRows?: readonly UploadRow[]
 }
@@ -50,6 +49,7 @@ const sections = [
   ['files', 'Files'],
   ['scores', 'Scores'],
   ['students', 'Students'],
+  ['notes', 'Notes'],
   ['history', 'Stored uploads'],
   ['tasks', 'Tasks'],
   ['failures', 'Failures'],
@@ -63,24 +63,24 @@ const sections = [
  * Renders the class summary as a self-contained page with no scripts or network requests. The output is deterministic.
  */
 export function renderClassPage(data: PageData): string {
-  const { settings, examined = [], uploads = [], uploadRows = [] } = data
+  const { settings, entries, files, examined = [], uploadRows = [] } = data
+  const notes = notesSection(entries)
   const medals = medalsSection(data.grades.all)
   const isEmpty: { readonly [id: string]: boolean } = {
     exams: examined.length === 0,
     medals: medals === null,
     history: uploadRows.length === 0,
-    files: uploads.length === 0,
+    files: files === undefined,
+    notes: notes === null,
   }
   const shownSections = sections.filter(([id]) => !isEmpty[id])
   const content = html`<h1>Class summary</h1>
     <p class="soft">${settings.labs.join(', ')}</p>
     <nav>${shownSections.map(([id, name]) => html`<a href="#${id}">${name}</a>`)}</nav>
-    ${doubtSection(data.grades)}${reviewSection(data.grades, data.out)}${platformDoubtSection(data.grades.platformDoubts ?? [], data.grades.all.length)}
-    ${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)} ${uploadsSection(uploads)}
-    ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)}
-    ${list('Submissions', settings.summary ?? [])} ${historySection(uploadRows, settings.timeZone)} ${tasks(data.items)}
-    ${failures(data.failures)} ${similaritySection(data.similarities)} ${medals}${examsSection(examined)}
-    ${environmentSection(data)}`
+    ${questionsSection(entries)} ${keyStatistics(data)} ${assignmentsSection(data.term, data.preparedExams)} ${files}
+    ${scores(data)} ${studentsSection(data.grades.all, data.term, data.similarities)} ${notes}
+    ${historySection(uploadRows, settings.timeZone)} ${tasks(data.items)} ${failures(data.failures)}
+    ${similaritySection(data.similarities)} ${medals}${examsSection(examined)} ${environmentSection(data)}`
   return htmlPage(`Class summary: ${settings.labs.join(', ')}`, classPageStyle, content)
 }
 
@@ -134,25 +134,12 @@ function formatAverage(average: (values: readonly number[]) => number, shares: r
 }
 
 function scores(data: PageData): Markup {
-  const { grades, term, settings } = data
-  const missing = grades.all.filter((grade) => !hasWork(grade) && grade.score !== null && settings.labs.length > 0)
+  const { term } = data
   return html`<h2 id="scores">Scores</h2>
     <p class="soft">
       ${term.hasTermGrade ? 'Weighted grades so far' : 'Scores of the students with graded work'}, after late penalties.
     </p>
-    <div class="panel">${histogram(shownFractions(data))}</div>
-    ${warningList(
-      term.hasTermGrade ? 'No labs submitted:' : 'Nothing submitted (0 points):',
-      missing.map(({ student }) => student.id),
-    )}
-    ${warningList(
-      'Submissions that match no student:',
-      grades.unmatched.map(({ name }) => name),
-    )}`
-}
-
-function warningList(title: string, all: readonly string[]): Markup | null {
-  return all.length === 0 ? null : html`<p><span class="warn">${title}</span> ${formatNames(all, 200)}</p>`
+    <div class="panel">${histogram(shownFractions(data))}</div>`
 }
 
 function tasks(items: readonly ItemStatistics[]): Markup {

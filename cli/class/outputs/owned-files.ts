@@ -5,7 +5,8 @@ import { isFile } from '../../../shared/list-files.ts'
 import { replacePath } from '../../../shared/replace-path.ts'
 import type { ClassHistory } from '../history/history.ts'
 import { formatNames } from '../../shared/format-names.ts'
-import { writeAtomically } from '../../../shared/write-atomically.ts'
+import { note, type Message } from '../messages/message.ts'
+import { removeAbandonedWrites, writeAtomically } from '../../../shared/write-atomically.ts'
 
 type FileHashes = ClassHistory['fileHashes']
 
@@ -29,12 +30,14 @@ export class OwnedFiles {
     return Object.fromEntries(this.#hashes)
   }
 
-  /** Lines that tell the instructor which files were backed up. */
-  get notes(): string[] {
+  /** Says which files were backed up. */
+  get notes(): Message[] {
     if (this.#backupDirectory === undefined) return []
     return [
-      `Moved files that may contain your own changes to ${this.#backupDirectory}: ${formatNames(this.#movedAside)}.`,
-      'Peerlab doesn\'t read changes from its output files. To change a grade, use "npx peerlab class set".',
+      note(
+        `Moved files that may contain your own changes to ${this.#backupDirectory}: ${formatNames(this.#movedAside)}. ` +
+          'Peerlab doesn\'t read changes from its output files. To change a grade, use "npx peerlab class set".',
+      ),
     ]
   }
 
@@ -57,6 +60,18 @@ export class OwnedFiles {
       writeAtomically(join(this.#directory, path), content)
     }
     this.#hashes.set(path, digest)
+  }
+
+  /** Removes what a killed run left of the files that it was writing. The caller must hold the class's lock. */
+  removeAbandonedWrites(paths: readonly string[]): void {
+    for (const [parent, own] of Map.groupBy(paths, (path) => posix.dirname(path))) {
+      const directory = join(this.#directory, parent)
+      if ([parent, ...parentsOf(parent)].some((each) => this.#isFile(each)) || !existsSync(directory)) continue
+      removeAbandonedWrites(
+        directory,
+        own.map((path) => posix.basename(path)),
+      )
+    }
   }
 
   /** Also removes the directories that this leaves empty. */
@@ -91,8 +106,7 @@ export class OwnedFiles {
   }
 }
 
-/** Returns where the next run will move the files that it can't replace. */
-export function nextBackupDirectory(directory: string): string {
+function nextBackupDirectory(directory: string): string {
   for (let number = 1; ; number++) {
     const candidate = join(directory, 'backups', String(number))
     if (!existsSync(candidate)) return candidate

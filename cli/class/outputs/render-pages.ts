@@ -2,13 +2,15 @@ import { findManifest } from '../../grading/lab/manifest.ts'
 import { renderExam } from '../exam/exam-files.ts'
 import { oralExamPaths, studentPagePath, examPaths } from '../exam/exam-paths.ts'
 import { renderOralExams } from '../exam/oral-exams.ts'
+import { describeMessages } from '../messages/describe.ts'
 import { labSimilarity } from '../similarity/lab-similarity.ts'
 import { scoredAssignments, type StoredTerm } from '../term/assignment.ts'
 import type { FinalGrades } from '../term/final-grades.ts'
 import { countedLabSubmissions } from '../term/lab-grades.ts'
 import { renderClassPage } from './class-page.ts'
 import { countedReports, failureGroups, itemStatistics } from './item-analysis.ts'
-import { listUploads } from './uploads-section.ts'
+import { filesSection } from './files-section.ts'
+import type { UploadList } from './upload-list.ts'
 
 /**
  * Renders the prepared oral exams and the summary page, which links to them. Both are keyed by path.
@@ -19,9 +21,10 @@ export function renderSummaryAndExams(
   out: string,
   stored: StoredTerm,
   final: FinalGrades,
-  otherFiles: readonly string[] = [],
+  otherFiles: readonly string[],
+  uploads: UploadList,
 ): Map<string, string> {
-  const { grades, term, uploadRows = [] } = final
+  const { grades, term, uploadRows } = final
   const { settings } = stored
   const labSubmissions = countedLabSubmissions(stored)
   const manifests = settings.labs.map((lab) => findManifest(lab))
@@ -42,7 +45,8 @@ export function renderSummaryAndExams(
   const examined = students.map(({ id }) => id).filter((id) => files.has(studentPagePath(oralExamPaths.sheets, id)))
   const preparedExams = exams.map(({ name }) => name).filter((name) => files.has(examPaths(name).sheets))
   const page = { grades, rows, items: itemStatistics(rows), failures: failureGroups(rows), similarities, settings }
-  const uploads = term.hasTermGrade ? listUploads(stored, final, otherFiles) : []
-  files.set('index.html', renderClassPage({ ...page, out, term, examined, preparedExams, uploads, uploadRows }))
-  return files
+  const listed = term.hasTermGrade ? filesSection(term, otherFiles, uploads) : undefined
+  const entries = describeMessages(final.messages, out)
+  const summary = renderClassPage({ ...page, entries, term, examined, preparedExams, files: listed, uploadRows })
+  return files.set('index.html', summary)
 }

@@ -1,3 +1,4 @@
+import { posix } from 'node:path'
 import { findManifest } from '../../grading/lab/manifest.ts'
 import { markdown } from '../../shared/text-formats.ts'
 import { withExamReviews } from '../exam/release-exams.ts'
@@ -11,8 +12,8 @@ import type { TermResults } from '../term/term-results.ts'
 import { renderExamPage } from './exam-page.ts'
 import { studentFileName } from './file-names.ts'
 import { gradebookCsv } from './gradebook.ts'
-import { hasReport, packReports, type Report, type ReturnPaths } from './pack-reports.ts'
-import { findLabRoute, findOwnRoute, findReturnRoute } from './return-paths.ts'
+import { hasReport, packReports, type Report } from './pack-reports.ts'
+import { listArchives } from './return-paths.ts'
 import { scoredGradebookCsv } from './scored-gradebook.ts'
 import { studentPage } from './student-page.ts'
 import { scoredReport, studentJson, studentReport, termReport } from './student-report.ts'
@@ -20,59 +21,85 @@ import { termGradebookCsv } from './term-gradebook.ts'
 
 type File = readonly [path: string, content: string | Uint8Array]
 
-/** Renders the reports and gradebooks. A class file's assignments each get a directory. */
+/** The files of an assignment, or of the whole class. */
+interface Directory {
+  readonly reports: ReadonlyMap<StudentGrade, Report>
+  readonly others: readonly File[]
+}
+
+/** Renders the gradebooks, and each report twice: as a file to read, and in an archive for the platform. */
 export function renderReports(out: string, stored: StoredTerm, final: FinalGrades): File[] {
-  const { grades, assignments, scored } = final
   const term = withExamReviews(final.term, stored, out)
-  if (!term.hasTermGrade) {
-    const render = (grade: StudentGrade): Report => labReport(grade, term)
-    return [
-      ...reportFiles(grades.all, render, findOwnRoute(grades.all, stored.settings).returns),
-      ...grades.all.map((grade) => reportFile(grade, 'json', studentJson(grade))),
-      labGradebook(grades.all, stored.settings),
-    ]
-  }
-  return [
-    ...termFiles(stored, { ...final, term }),
-    ...assignments.flatMap((each) => inDirectory(each.assignment.name, labFiles(each, { ...final, term }))),
-    ...scored.flatMap((each) => inDirectory(each.assignment.name, scoredFiles(each, { ...final, term }))),
-  ]
-}
-
-function termFiles({ settings }: StoredTerm, { grades, term, assignments }: FinalGrades): File[] {
-  const render = (_: StudentGrade, i: number): Report => ({
-    html: studentPage(grades.all[i]!, term),
-    text: (format) => termReport(grades.all[i]!, term, format),
+  const { all } = final.grades
+  const directories = new Map<string | undefined, Directory>(
+    term.hasTermGrade
+      ? [
+          [undefined, termFiles(all, term)],
+          ...final.assignments.map((each) => [each.assignment.name, labFiles(each, term)] as const),
+          ...final.scored.map((each) => [each.assignment.name, scoredFiles(each, term)] as const),
+        ]
+      : [[undefined, classFiles(all, term, stored.settings)]],
+  )
+  const files = [...directories].flatMap(([directory, { reports, others }]) => {
+    const pages = [...reports].flatMap(([grade, { html, text }]) => [
+      reportFile(grade, 'html', html),
+      reportFile(grade, 'md', text(markdown)),
+    ])
+    return [...others, ...pages].map(([path, content]): File => [posix.join(directory ?? '', path), content])
   })
-  const totals = gradeTermAsOne(term)
-  const route = findReturnRoute(settings.sheet, totals, assignments, 'term')
-  return [
-    ['gradebook.csv', termGradebookCsv(term)],
-    ...reportFiles(totals, render, route.returns),
-    ...grades.all.map((grade) => reportFile(grade, 'json', studentJson(grade, term))),
-  ]
+  const archives = listArchives(stored, final).map(({ path, directory, route, guests }): File => {
+    const own = { reports: directories.get(directory)!.reports, returns: route.returns }
+    const others = Array.from(guests, ([name, { returns }]) => ({
+      reports: directories.get(name)!.reports,
+      returns,
+      label: `${name}-`,
+    }))
+    return [path, packReports([own, ...others])]
+  })
+  return [...files, ...archives]
 }
 
-function labFiles(graded: GradedAssignment, { term, assignments }: FinalGrades): File[] {
-  const { assignment, grades } = graded
-  const render = (grade: StudentGrade): Report => labReport(grade, term, assignment.name)
-  return [
-    labGradebook(grades.all, assignment.settings),
-    ...reportFiles(grades.all.filter(hasReport), render, findLabRoute(graded, assignments).returns),
-  ]
+function classFiles(grades: readonly StudentGrade[], term: TermResults, settings: ClassSettings): Directory {
+  return {
+    reports: new Map(grades.map((grade) => [grade, labReport(grade, term)])),
+    others: [...grades.map((grade) => reportFile(grade, 'json', studentJson(grade))), labGradebook(grades, settings)],
+  }
 }
 
-function scoredFiles({ assignment, grades }: GradedScores, { term, assignments }: FinalGrades): File[] {
-  const { name, kind, sheet } = assignment
+function termFiles(grades: readonly StudentGrade[], term: TermResults): Directory {
+  const render = (grade: StudentGrade): Report => ({
+    html: studentPage(grade, term),
+    text: (format) => termReport(grade, term, format),
+  })
+  return {
+    reports: new Map(gradeTermAsOne(term).map((total, i) => [total, render(grades[i]!)])),
+    others: [
+      ['gradebook.csv', termGradebookCsv(term)],
+      ...grades.map((grade) => reportFile(grade, 'json', studentJson(grade, term))),
+    ],
+  }
+}
+
+function labFiles({ assignment, grades }: GradedAssignment, term: TermResults): Directory {
+  return {
+    reports: new Map(grades.all.filter(hasReport).map((grade) => [grade, labReport(grade, term, assignment.name)])),
+    others: [labGradebook(grades.all, assignment.settings)],
+  }
+}
+
+function scoredFiles({ assignment, grades }: GradedScores, term: TermResults): Directory {
+  const { name, kind } = assignment
   const render = (grade: StudentGrade): Report => ({
     html: studentPage(grade, term, name),
     text: (format) => scoredReport(grade, term, name, format),
   })
-  return [
-    ['gradebook.csv', scoredGradebookCsv(assignment, grades)],
-    ...reportFiles(grades.filter(hasReport), render, findReturnRoute(sheet, grades, assignments, name).returns),
-    ...(kind === 'exam' ? [['answers.html', renderExamPage(assignment, grades)] as const] : []),
-  ]
+  return {
+    reports: new Map(grades.filter(hasReport).map((grade) => [grade, render(grade)])),
+    others: [
+      ['gradebook.csv', scoredGradebookCsv(assignment, grades)],
+      ...(kind === 'exam' ? [['answers.html', renderExamPage(assignment, grades)] as const] : []),
+    ],
+  }
 }
 
 function labGradebook(grades: readonly StudentGrade[], { labs }: Pick<ClassSettings, 'labs'>): File {
@@ -84,24 +111,6 @@ function labReport(grade: StudentGrade, term: TermResults, assignment?: string):
   return { html: studentPage(grade, term, assignment), text: (format) => studentReport(grade, term.timeZone, format) }
 }
 
-/** Returns the same reports twice: as files to read, and as an archive for the platform. */
-function reportFiles(
-  grades: readonly StudentGrade[],
-  render: (grade: StudentGrade, index: number) => Report,
-  returns: ReturnPaths,
-): File[] {
-  const reports = new Map(grades.map((grade, i) => [grade, render(grade, i)]))
-  const files = [...reports].flatMap(([grade, { html, text }]) => [
-    reportFile(grade, 'html', html),
-    reportFile(grade, 'md', text(markdown)),
-  ])
-  return [...files, ['reports.zip', packReports(reports, returns)]]
-}
-
 function reportFile({ student }: StudentGrade, extension: string, text: string): File {
   return [`reports/${studentFileName(student.id)}.${extension}`, text]
-}
-
-function inDirectory(directory: string, files: readonly File[]): File[] {
-  return files.map(([path, content]) => [`${directory}/${path}`, content])
 }

@@ -7,7 +7,10 @@ import { identifierOf, isForGroups } from '../roster/moodle-worksheet.ts'
 import { formatOf } from '../roster/platform-sheets.ts'
 import type { Student } from '../roster/student.ts'
 import { canvasUpload } from '../submissions/platform-names.ts'
+import type { StoredTerm } from '../term/assignment.ts'
+import type { FinalGrades } from '../term/final-grades.ts'
 import type { GradedAssignment } from '../term/lab-grades.ts'
+import { gradeTermAsOne } from '../term/scored-grades.ts'
 import { studentFileName } from './file-names.ts'
 import { hasReport, type ReturnPaths } from './pack-reports.ts'
 
@@ -40,7 +43,7 @@ export function findOwnRoute(
     return userIds.has(userId) && userId !== grade.student.number
   }
   const isShared = (grade: StudentGrade): boolean =>
-    (sheet !== undefined && isForGroups(sheet)) ||
+    isForTeams(sheet) ||
     sharedFiles.has(pathOf(grade) ?? '') ||
     isClassmates(grade) ||
     byPath.get(pathOf(grade))!.length > 1 ||
@@ -56,12 +59,66 @@ export function findOwnRoute(
   return { returns: own, unreachable }
 }
 
-/** Returns a lab assignment's reports through its own submissions, or through another's if groups share those. */
-export function findLabRoute({ assignment, grades }: GradedAssignment, labs: readonly GradedAssignment[]): ReturnRoute {
-  const own = findOwnRoute(grades.all, assignment.settings)
-  if (own.unreachable.length === 0) return own
-  const other = findReturnRoute(undefined, grades.all, labs, assignment.name)
-  return other.via === undefined ? own : other
+/** A `reports.zip`. */
+export interface Archive {
+  /** Relative to the results directory. */
+  readonly path: string
+  /** Undefined for the term's, and for a class without a class file. */
+  readonly directory: string | undefined
+  readonly title: string | undefined
+  readonly sheet: ImportSheet | undefined
+  /** How its own reports reach their students. */
+  readonly route: ReturnRoute
+  /** The routes of the group assignments whose reports it has too, by their names. */
+  readonly guests: ReadonlyMap<string, ReturnRoute>
+  readonly hasReports: boolean
+}
+
+/**
+ * A platform gives a group's feedback to all of its members, and Moodle can take a student's number for a group's. So a
+ * group assignment has no archive, and its reports go in that of the closest lab assignment that students submitted alone.
+ */
+export function listArchives({ settings }: StoredTerm, { term, grades, assignments, scored }: FinalGrades): Archive[] {
+  const describe = (
+    directory: string | undefined,
+    sheet: Archive['sheet'],
+    all: readonly StudentGrade[],
+    route: ReturnRoute,
+  ): Archive => {
+    const path = directory === undefined ? 'reports.zip' : `${directory}/reports.zip`
+    const title = directory ?? (term.hasTermGrade ? 'Term grade' : undefined)
+    const host = assignments.find(({ assignment }) => assignment.name === route.via)?.assignment.settings.sheet
+    return { path, directory, title, sheet: host ?? sheet, route, guests: new Map(), hasReports: all.some(hasReport) }
+  }
+  if (!term.hasTermGrade) return [describe(undefined, settings.sheet, grades.all, findOwnRoute(grades.all, settings))]
+  const routes = assignments.map(({ assignment, grades: own }, i) => {
+    const route = findOwnRoute(own.all, assignment.settings)
+    if (route.unreachable.length === 0 && !isForTeams(assignment.settings.sheet)) return route
+    const closestLast = [...assignments.slice(i + 1).toReversed(), ...assignments.slice(0, i)]
+    const other = findReturnRoute(undefined, own.all, closestLast, assignment.name)
+    return other.via === undefined ? route : other
+  })
+  const labs = assignments.flatMap(({ assignment: { name, settings: own }, grades: { all } }, i) => {
+    const route = routes[i]!
+    const isShared = route.unreachable.length > 0 && all.some(({ student }) => student.group !== '')
+    if (route.via !== undefined || isForTeams(own.sheet) || isShared) return []
+    const guests = routes.flatMap((each, j) =>
+      each.via === name ? [[assignments[j]!.assignment.name, each] as const] : [],
+    )
+    return { ...describe(name, own.sheet, all, route), guests: new Map(guests) }
+  })
+  const totals = gradeTermAsOne(term)
+  return [
+    ...labs,
+    ...scored.map(({ assignment: { name, sheet }, grades: own }) =>
+      describe(name, sheet, own, findReturnRoute(sheet, own, assignments, name)),
+    ),
+    describe(undefined, settings.sheet, totals, findReturnRoute(settings.sheet, totals, assignments, 'term')),
+  ]
+}
+
+function isForTeams(sheet: ImportSheet | undefined): boolean {
+  return sheet !== undefined && isForGroups(sheet)
 }
 
 /**
@@ -73,7 +130,7 @@ export function findLabRoute({ assignment, grades }: GradedAssignment, labs: rea
  *
  * @param label tells the reports apart from that assignment's own, except on Canvas, which renames them
  */
-export function findReturnRoute(
+function findReturnRoute(
   sheet: ImportSheet | undefined,
   recipients: readonly StudentGrade[],
   labs: readonly GradedAssignment[],
@@ -86,7 +143,7 @@ export function findReturnRoute(
   if (own.length > 0) return { returns: own, unreachable: [] }
   for (const { assignment, grades } of labs.toReversed()) {
     const route = findOwnRoute(grades.all, assignment.settings)
-    const isShared = route.unreachable.length > 0
+    const isShared = route.unreachable.length > 0 || isForTeams(assignment.settings.sheet)
     const fromPlatform = route.returns.filter(([id, prefix]) => prefix !== `${studentFileName(id)}/`)
     if (isShared || fromPlatform.length === 0 || grades.all.some(({ student }) => student.group !== '')) continue
     const returns = new Map(fromPlatform.map(([id, prefix]) => [id, `${prefix}${label}-`]))

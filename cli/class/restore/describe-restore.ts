@@ -6,7 +6,6 @@ import { identityKey } from '../roster/identity.ts'
 import { displayName, listStudents } from '../roster/student.ts'
 import { labAssignments, scoredAssignments, type Assignment } from '../term/assignment.ts'
 import type { Change, ClassPair } from './class-pair.ts'
-import { compareExports } from './compare-exports.ts'
 import { compareManualGrades } from './compare-manual-grades.ts'
 import { compareSettings, listSavedOptions } from './compare-settings.ts'
 import { compareUploads } from './compare-uploads.ts'
@@ -15,8 +14,7 @@ import { compareUploads } from './compare-uploads.ts'
 export function describeRestore(classes: ClassPair, regrades: readonly Change[], hasImportFiles: boolean): string[] {
   const { unreadCount, lost, returned, times } = compareUploads(classes)
   const grades = compareManualGrades(classes)
-  const { written, edited } = compareExports(classes)
-  const others = [...compareSettings(classes), ...regrades, ...edited]
+  const others = [...compareSettings(classes), ...regrades]
   const outdated = [
     ...listMissing('Students', findMissingStudents(classes)),
     ...listMissing('Assignments', findMissingAssignments(classes)),
@@ -41,11 +39,6 @@ export function describeRestore(classes: ClassPair, regrades: readonly Change[],
     ),
     ...section('Manual grades that changed:', grades),
     ...section('Submission times that changed:', times),
-    ...section(
-      'Warning: Peerlab no longer knows that it wrote these grades, so it would keep them as your edits. ' +
-        'Before you export, clear each cell on the platform that still has exactly this value:',
-      written,
-    ),
     ...outdated,
     ...section('Other decisions that the restore took back:', others),
     ...describeNextSteps(classes, [...times, ...others, ...grades], outdated.length + others.length > 0),
@@ -90,18 +83,11 @@ function describeNextSteps(classes: ClassPair, changes: readonly Change[], needs
   const commands = changes.flatMap((each) => each.command ?? [])
   const hasEntries = options.length + commands.length > 0
   if (!hasEntries && !needsGrading) return []
-  const changesOptions =
-    classFile === undefined && listSavedOptions(classes).some((each) => each.value !== each.restored)
-  // The class doesn't record a reset time or a cleared option, so those look the same as a run that started over.
-  const mayUndoRecovery = options.length > 0 || changesOptions
-  const instead = classFile === undefined ? 'grade with your usual options.' : `run: ${grade}`
-  const advice = `If you're recovering a lost database, the first command could undo the recovered times and options. Skip it, and ${instead}`
   return [
     ...(anyway ? ['Your last run used --anyway, so add that again if it still applies.'] : []),
-    hasEntries || mayUndoRecovery
+    hasEntries
       ? 'To grade again and re-enter what you had before this restore, run the following in order. Leave out anything that you no longer want.'
       : 'To grade again, run:',
-    ...(mayUndoRecovery ? [advice] : []),
     ...[[grade, ...listGradingOptions(classes), ...options].join(' '), ...commands].map((command) => `  ${command}`),
   ]
 }

@@ -1,10 +1,10 @@
-/** Reads both sides of a restore, with errors that suit a command without --out. */
-import { existsSync } from 'node:fs'
+/** Reads a backup, and replaces a database that can't be read. */
+import { existsSync, readFileSync, renameSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { UsageError } from '../../shared/failure.ts'
-import { formatArgument, hasWindowsShell } from '../../shared/format.ts'
 import { findFreeName } from '../exam/frozen-sheets.ts'
-import { DamagedDatabase, restoreCommand } from '../history/database-errors.ts'
+import { DamagedDatabase } from '../history/database-errors.ts'
 import { readSnapshot, stateFile, type ClassSnapshot } from '../history/state.ts'
 
 /** The database and its companion files. SQLite would replay a journal that's left behind into the backup's copy. */
@@ -21,41 +21,13 @@ export function readBackup(backup: string, folder: string): ClassSnapshot | unde
   }
 }
 
-export function readCurrentClass(folder: string): ClassSnapshot {
+/** Puts the backup's database in place of a lost one. Returns the new path of whatever was left of that, if anything. */
+export function replaceLostDatabase(backup: string, folder: string): string | undefined {
   const path = join(folder, stateFile)
-  const snapshot = readSnapshot(path, { directory: folder })
-  if (snapshot !== undefined) return snapshot
-  throw new DamagedDatabase(`The class's database, ${path}, ${existsSync(path) ? 'is empty' : "doesn't exist"}.`, path)
-}
-
-/**
- * Says how to replace a damaged or missing database, and returns any other error as it is. Close the database first,
- * because that can remove its companion files.
- */
-export function explainDamage(error: unknown, backup: string, folder: string): unknown {
-  if (!(error instanceof DamagedDatabase)) return error
-  return new UsageError(error.message, describeReplacement(backup, join(folder, stateFile)), error.cause)
-}
-
-function describeReplacement(backup: string, path: string): string {
   const findSuffixes = (name: string): string[] => suffixes.filter((suffix) => existsSync(name + suffix))
   const kept = findFreeName(`${path}.damaged`, (name) => findSuffixes(name).length === 0)
-  const moves = findSuffixes(path).map((each) => fileCommand('mv', path + each, kept + each))
-  return [
-    moves.length > 0
-      ? "Keep what's left of it under another name, copy the backup's database into its place, and restore again:"
-      : "Copy the backup's database into its place, and restore again:",
-    ...moves,
-    fileCommand('cp', join(backup, stateFile), path),
-    `  ${restoreCommand(backup)}`,
-    "Then grade again. Peerlab can't list what you changed after this backup, " +
-      'so check your manual grades and corrected times, and repeat any later withdrawal.',
-    "Any grade that you've imported since will look like your own edit on the platform.",
-  ].join('\n')
-}
-
-/** PowerShell would take the brackets in a path for a wildcard. */
-function fileCommand(name: 'mv' | 'cp', from: string, to: string): string {
-  const option = hasWindowsShell() && /[[\]]/.test(from) ? ' -LiteralPath' : ''
-  return `  ${name}${option} ${formatArgument(from)} ${formatArgument(to)}`
+  const left = findSuffixes(path)
+  for (const suffix of left) renameSync(path + suffix, kept + suffix)
+  writeAtomically(path, readFileSync(join(backup, stateFile)), { mode: statSync(join(backup, stateFile)).mode })
+  return left.length === 0 ? undefined : kept
 }

@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatNames } from '../../shared/format-names.ts'
 import { matchRosters } from '../history/match-rosters.ts'
 import { formerRows, withPastOf } from './identity.ts'
 import { findSame, headersOf, type ImportSheet } from './import-sheet.ts'
@@ -8,7 +7,7 @@ import type { ChosenColumns } from './named-columns.ts'
 import { isWorksheet } from './platform-sheets.ts'
 import type { TimeOptions } from './roster-times.ts'
 import type { Roster } from './roster.ts'
-import { studentDeadline, displayName, type Student } from './student.ts'
+import { studentDeadline, type Student } from './student.ts'
 
 /** Combines a student's identity with the group, extension, and submission in their row for one assignment. */
 export function withAssignmentRow(student: Student, row: Student | undefined): Student {
@@ -34,15 +33,13 @@ export function classWideSheet(sheet: ImportSheet | undefined): ImportSheet | un
 
 /**
  * Applies a download's own roster, such as Moodle's worksheet, to the class's students, who keep their IDs. A student
- * with an extension in both rosters gets the longer one. The remarks and problems are those of the download's roster.
+ * with an extension in both rosters gets the longer one. The notes and problems are those of the download's roster.
  */
 export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zone }: TimeOptions): Roster {
   const rows = matchRows(classRoster.students, own.students)
   const classIds = new Map([...rows].map(([student, row]) => [row.id, student.id]))
   const rekey = <Value>(entries: Iterable<readonly [string, Value]>): [string, Value][] =>
     [...entries].flatMap(([id, value]) => (classIds.has(id) ? [[classIds.get(id)!, value]] : []))
-  const unknown = own.students.filter(({ id }) => !classIds.has(id)).map(displayName)
-  const unknownNote = `Ignoring rows for students who aren't in the class's roster: ${formatNames(unknown)}.`
   const aliases = new Map(rekey(own.aliases))
   const deadlineOf = (student: Student): number => studentDeadline(student, due, zone) ?? 0
   const { sheet } = own
@@ -58,7 +55,6 @@ export function overlayRoster(classRoster: Roster, own: Roster, { due = null, zo
     }),
     others: [...classRoster.others, ...own.others],
     aliases: new Map([...classRoster.aliases].map(([id, names]) => [id, [...names, ...(aliases.get(id) ?? [])]])),
-    remarks: unknown.length === 0 ? own.remarks : [...own.remarks, unknownNote],
     timeProblems: own.timeProblems.map((problem) => {
       const student = classIds.get(problem.student ?? '')
       return student === undefined ? problem : { ...problem, student }
@@ -89,17 +85,20 @@ export function withClassColumns(own: ImportSheet, classSheet: ImportSheet, colu
  */
 function withEarlierRows(sheet: ImportSheet, earlier: ImportSheet | undefined): ImportSheet {
   if (earlier === undefined || !isWorksheet(sheet) || isSameAssignment(sheet, earlier) === false) return sheet
-  const listColumns = ({ marks, comments }: ImportSheet): unknown[] => [
-    comments,
-    ...marks.map(({ name, max }) => [name, max]),
-  ]
+  const listColumns = ({ marks }: ImportSheet): unknown[] => marks.map(({ name, max }) => [name, max])
   if (!isDeepStrictEqual(listColumns(sheet), listColumns(earlier))) return sheet
   const listed = new Set(sheet.rows.map(([id]) => id))
   const onlyEarlier = (rows: ImportSheet['rows'] = []): ImportSheet['rows'] => rows.filter(([id]) => !listed.has(id))
   // Moodle adds columns for dates once an assignment has an override.
   const columns = sheet.header.map((name) => earlier.header.indexOf(name))
   const rows = onlyEarlier(earlier.rows).map(([id, cells]) => [id, columns.map((i) => cells[i] ?? '')] as const)
-  return { ...sheet, rows: [...rows, ...sheet.rows], entries: [...onlyEarlier(earlier.entries), ...sheet.entries!] }
+  const isOlder = rows.length > 0 && earlier.download!.savedAt < sheet.download!.savedAt
+  return {
+    ...sheet,
+    ...(isOlder && { download: earlier.download! }),
+    rows: [...rows, ...sheet.rows],
+    entries: [...onlyEarlier(earlier.entries), ...sheet.entries!],
+  }
 }
 
 /** An assignment's roster may be older than the class's, so it can have any identity that a student has had. */

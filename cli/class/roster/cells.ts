@@ -19,6 +19,21 @@ export function trailingNumber(text: string): Pick<Student, 'number'> {
   return number === undefined ? {} : { number }
 }
 
+/**
+ * Removes the separators from `1,000`, `1,000.00`, and `1.000,00`.
+ *
+ * @param max the column's points. If `12,345` would be far above them, its comma is a decimal comma.
+ */
+export function withoutThousands(text: string, max = Infinity): string {
+  const [number] =
+    /(?<![\d.,])[1-9]\d{0,2}(?:(?:,\d{3})+(?:\.\d+)?|(?:\.\d{3})+,\d+|(?:\s\d{3})+(?:[.,]\d+)?)(?![\d.,])/.exec(text) ??
+    []
+  if (number === undefined) return text
+  const plain = number.replaceAll(/\D/.exec(number)![0], '')
+  const isAmbiguous = /^\d+,\d{3}$/.test(number)
+  return isAmbiguous && Number(plain) > 2 * max ? text : text.replace(number, plain)
+}
+
 export function isBlank(text: string): boolean {
-  return /^(?:\p{Pd}|none|no|never|n\/a)?$/iu.test(text)
+  return /^(?:\p{Pd}|none|no|n\/a)?$/iu.test(text)
 }

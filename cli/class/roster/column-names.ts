@@ -167,3 +167,8 @@ const normalizedHeaders = new Map<string, readonly string[]>(
 export function headersFor(meaning: RosterField | keyof typeof otherHeaders): readonly string[] {
   return normalizedHeaders.get(meaning)!
 }
+
+/** Whether a header names one of the roster's fields that no platform exports under that name. */
+export function isInstructorsColumn(header: string): boolean {
+  return /^(?:handed.in|extension|submission|formerly)$/i.test(header)
+}

@@ -54,3 +54,16 @@ export function withPastOf({ formerly, earlierRows, mightBe }: Partial<Student>,
   const { formerly: _formerly, earlierRows: _earlierRows, mightBe: _mightBe, ...rest } = row
   return { ...rest, ...(formerly && { formerly }), ...(earlierRows && { earlierRows }), ...(mightBe && { mightBe }) }
 }
+
+/** Returns the students who have each key. An empty key matches nobody. */
+export function indexStudents(
+  students: readonly Student[],
+  keysOf: (student: Student) => readonly string[],
+): Map<string, Student[]> {
+  const pairs = students.flatMap((student) => [...new Set(keysOf(student))].map((key) => ({ key, student })))
+  const groups = Map.groupBy(
+    pairs.filter(({ key }) => key !== ''),
+    ({ key }) => key,
+  )
+  return new Map(Array.from(groups, ([key, own]) => [key, own.map(({ student }) => student)]))
+}

@@ -1,3 +1,4 @@
+import { withoutThousands } from './cells.ts'
 import { claimColumn, columnTitle, letterGradeName, type ChosenColumns } from './named-columns.ts'
 import type { Table, TableRow } from './read-table.ts'
 import { detectFormat } from './platform-sheets.ts'
@@ -13,16 +14,27 @@ export interface ImportSheet {
   readonly rows: readonly (readonly [id: string, cells: readonly string[]])[]
   /** The columns that can receive grades. */
   readonly marks: readonly GradeColumn[]
-  /** The header of the feedback column, if the platform has one. */
-  readonly comments?: string
-  /** Each student's existing values in the grade columns, followed by their feedback. Optional in class state 3. */
+  /** Each student's existing values in the grade columns. Optional in class state 3. */
   readonly entries?: readonly (readonly [id: string, cells: readonly string[]])[]
+  /** The file's path as the instructor spelled it, and its date in ms since 1970. Optional in class state 3. */
+  readonly download?: { readonly path: string; readonly savedAt: number }
+  /** What the class's other exports have for the same grades. Optional in class state 3. */
+  readonly rivals?: readonly RivalEntries[]
   /** Set if the assignment is graded on a scale, in which case the platform would ignore points. */
   readonly usesScale?: true
   /** The columns that the instructor chose with --columns, and those that are named after a grade that isn't a lab's. */
   readonly chosen?: ChosenColumns
   /** The columns that receive the class's grades. Absent until `chooseColumns` has settled them. */
   readonly targets?: ChosenColumns
+}
+
+export interface RivalEntries {
+  readonly file: string
+  readonly grade: string
+  /** Whether the assignment lists that file before this sheet's. */
+  readonly isEarlier: boolean
+  /** The filled cells. */
+  readonly entries: readonly (readonly [id: string, entry: string, value: string])[]
 }
 
 export interface GradeColumn {
@@ -46,7 +58,7 @@ export function importSheetOf(
 ): ImportSheet | undefined {
   const format = detectFormat(header)
   if (format === undefined) return undefined
-  const { platform, isKept, isComment } = format
+  const { platform, isKept } = format
   const numeric = header.filter((name, i) => format.maxOf(name, i, { header, rows }) !== undefined)
   const text = header.filter((name) => format.isTextColumn?.(name))
   let chosen = specified
@@ -57,20 +69,13 @@ export function importSheetOf(
     const isChosen = chosen.some(([, column]) => column === name)
     if (max === undefined && !isChosen) return []
     const isUsed = [...students.values()].some(({ cells }) => /\d/.test(cells[i]!))
-    return [
-      {
-        name,
-        max: Math.max(0, Number(max?.normalize('NFKC').replace(',', '.')) || 0),
-        isUsed,
-        at: i,
-      },
-    ]
+    // Moodle has no thousands separators, but can show three decimal places.
+    const points = (format.isForOneAssignment ? (max ?? '') : withoutThousands(max ?? '')).normalize('NFKC')
+    return [{ name, max: Math.max(0, Number(points.replace(',', '.')) || 0), isUsed, at: i }]
   })
   const kept = header.flatMap((name, i) =>
     isKept(name, i, header) && gradeColumns.every(({ at }) => at !== i) ? [i] : [],
   )
-  const comments = header.findIndex((name) => isComment?.(name) === true)
-  const entryColumns = [...gradeColumns.map(({ at }) => at), ...(comments < 0 ? [] : [comments])]
   const cellsIn = (columns: readonly number[]): ImportSheet['rows'] =>
     // Moodle writes "-" for "never modified". Spreadsheets would treat that as a formula, so we use an empty cell,
     // which means the same.
@@ -80,11 +85,19 @@ export function importSheetOf(
     header: kept.map((i) => header[i]!),
     rows: cellsIn(kept),
     marks: gradeColumns.map(({ at: _, ...column }) => column),
-    ...(comments < 0 ? {} : { comments: header[comments]! }),
-    entries: cellsIn(entryColumns),
+    entries: cellsIn(gradeColumns.map(({ at }) => at)),
     ...(format.usesScale?.({ header, rows }) === true && { usesScale: true }),
     ...(chosen.length === 0 ? {} : { chosen }),
   }
+}
+
+const rowIndexes = new WeakMap<ImportSheet['rows'], ReadonlyMap<string, readonly string[]>>()
+
+/** Returns a student's row in a sheet's `rows` or `entries`. */
+export function cellsOf(rows: ImportSheet['entries'], student: string): readonly string[] | undefined {
+  if (rows === undefined) return undefined
+  if (!rowIndexes.has(rows)) rowIndexes.set(rows, new Map(rows))
+  return rowIndexes.get(rows)!.get(student)
 }
 
 /** A column keeps its ID when it's renamed. Brightspace exports no IDs, and our own column has none until it's imported. */

@@ -38,13 +38,33 @@ export function hasWordsOf(header: string, lab: Manifest, assignment?: string): 
   return phrases.some((phrase) => toPhrase(columnTitle(header)).includes(phrase))
 }
 
+/** Whether a header could number the lab differently, as "Lab 4: Multiaddr" does for `06a-multiaddr`. */
+export function hasOtherNumber(header: string, lab: Manifest): boolean {
+  const numbers = withoutPhrases(toPhrase(columnTitle(header)), topicsOf(lab)).match(/\d+/g) ?? []
+  return numbers.some((number) => Number(number) !== Number.parseInt(lab.id))
+}
+
+const neutralWords =
+  'homework hw assignment exercise problem set task project week module unit part code submission p2p'
+
+/** Whether a header only adds words that fit any lab, as "Homework 4: Gossip" does, and "Gossip quiz" doesn't. */
+export function isNeutralTitle(header: string, labs: readonly Manifest[]): boolean {
+  const words = [...neutralWords.split(' '), ...labs.flatMap(({ title }) => title.split(' '))].map(toPhrase)
+  const rest = withoutPhrases(toPhrase(columnTitle(header)), [...labs.flatMap(topicsOf), ...words])
+  return !/\p{L}{2}/u.test(rest)
+}
+
 function topicsOf({ id, title }: Manifest): string[] {
   return [topicOf(id), title.split(':', 1)[0]!].map(toPhrase)
 }
 
 function consistsOf(title: string, phrases: readonly string[]): boolean {
+  return withoutPhrases(title, phrases).trim() === ''
+}
+
+function withoutPhrases(title: string, phrases: readonly string[]): string {
   const longestFirst = [...phrases, ' lab ', ' peerlab ', ' and '].sort((a, b) => b.length - a.length)
-  return longestFirst.reduce((rest, phrase) => rest.replaceAll(phrase, ' '), title).trim() === ''
+  return longestFirst.reduce((rest, phrase) => rest.replaceAll(phrase, ' '), title)
 }
 
 /** Turns `Labor 06a` into ` lab 6 a `. The outer spaces make a search for a phrase match only whole words. */

@@ -1,6 +1,6 @@
 import { detectFormat, findColumn, formatOf, isWorksheet } from './platform-sheets.ts'
-import { headersFor, normalizeHeader } from './column-names.ts'
-import type { ImportSheet } from './import-sheet.ts'
+import { headersFor, isInstructorsColumn, normalizeHeader } from './column-names.ts'
+import { cellsOf, type ImportSheet } from './import-sheet.ts'
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table } from './read-table.ts'
 import type { Student } from './student.ts'
@@ -127,9 +127,9 @@ export function statusIn(cell: string): Student['status'] {
   return statuses.get(normalizeHeader(splitStatus(cell)[0]!))
 }
 
-/** Whether a submission's status has a note such as "2 hours late", which is the only other one with a number. */
-export function hasLateNote(cell: string): boolean {
-  return splitStatus(cell).some((part, i) => i > 0 && /\p{Nd}/u.test(part) && !isExtension(part, i))
+/** Returns a status's note such as "2 hours late", which is the only other one with a number. */
+export function lateNoteIn(cell: string): string | undefined {
+  return splitStatus(cell).find((part, i) => i > 0 && /\p{Nd}/u.test(part) && !isExtension(part, i))
 }
 
 /** Whether we recognize the first part of a status cell. */
@@ -185,11 +185,6 @@ export function isForGroups(sheet: ImportSheet): boolean {
   return leading.some((name) => name !== 'group' && headersFor('group').includes(normalizeHeader(name)))
 }
 
-export function warnIfForGroups(sheet: ImportSheet): string[] {
-  if (!isForGroups(sheet)) return []
-  return ["Don't upload reports.zip to this group assignment, because Moodle can't give each member their own."]
-}
-
 /** Moodle never gives a participant number to two assignments. Returns undefined if no student is in both sheets. */
 export function isSameAssignment(a: ImportSheet, b: ImportSheet): boolean | undefined {
   const [student] = a.rows.find(([id]) => identifierOf(b, id) !== '') ?? []
@@ -212,13 +207,37 @@ export function lastModifiedColumn(sheet: ImportSheet): number {
 }
 
 /**
- * Converts a "Last modified (grade)" cell to ISO 8601. Moodle writes it in the user's language and time zone, but reads
- * it with `strtotime`, in English and in the server's zone, and skips the row if its own grade is newer.
+ * Identifies the state of a student's row. A new download has a new file date, but so has a worksheet in which the
+ * instructor has typed something.
+ */
+export function describeRow(sheet: ImportSheet, student: string): string {
+  const savedAt = sheet.header.some(isInstructorsColumn) ? '' : sheet.download?.savedAt
+  return [identifierOf(sheet, student), lastModifiedOf(sheet, student), savedAt].join(' ')
+}
+
+/**
+ * Returns the "Last modified (grade)" to import, in ISO 8601. Moodle writes it in the user's language and time zone, but
+ * reads it with `strtotime`, in English and in the server's zone, and skips the row if its own grade is newer. Opening a
+ * student's grading form creates a grade that's dated at their submission (`get_user_grade`), so that's our default.
  *
  * @param zone the class's IANA time zone. Without one, the result has no offset, so Moodle assumes the server's.
  * @returns `isExact` is false if Moodle may still skip the row
  */
-export function convertLastModified(cell: string, zone: string | undefined): { text: string; isExact: boolean } {
+export function lastModifiedFor(
+  sheet: ImportSheet,
+  student: string,
+  zone?: string,
+): { text: string; isExact: boolean } {
+  const cell = lastModifiedOf(sheet, student)
+  if (cell !== '' || !isWorksheet(sheet)) return convertTime(cell, zone)
+  const column = sheet.header.findIndex(
+    (name) => !isInstructorsColumn(name) && headersFor('handed_in').includes(normalizeHeader(name)),
+  )
+  const submitted = convertTime(cellOf(sheet, student, column), zone)
+  return submitted.isExact ? submitted : { text: '', isExact: true }
+}
+
+function convertTime(cell: string, zone: string | undefined): { text: string; isExact: boolean } {
   const time = interpretDate(cell, { zone })
   // In the hour that the clocks repeat, the later reading could overwrite a newer edit.
   const at = typeof time === 'number' ? time : time.candidates?.[0]
@@ -229,5 +248,5 @@ export function convertLastModified(cell: string, zone: string | undefined): { t
 }
 
 function cellOf({ rows }: ImportSheet, student: string, column: number): string {
-  return rows.find(([id]) => id === student)?.[1][column] ?? ''
+  return cellsOf(rows, student)?.[column] ?? ''
 }

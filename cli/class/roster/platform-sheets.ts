@@ -2,10 +2,23 @@ import { headersFor, normalizeHeader } from './column-names.ts'
 import type { Table } from './read-table.ts'
 import type { Student } from './student.ts'
 
-/** The layout of a platform's gradebook export, which serves as both a roster and an import file. */
-interface PlatformSheet {
+/** A file that a platform exports. */
+interface ExportFormat {
+  readonly name: string
+  /** Each of these matches a header or a row's label, so that a file that only resembles the export doesn't count. */
+  readonly signature: readonly RegExp[]
+  /** Matches the headers that the platform writes, apart from those that any roster can have. */
+  readonly headers: RegExp
+}
+
+/** An export of a platform's gradebook that serves as both a roster and an import file. */
+interface PlatformSheet extends ExportFormat {
   /** Names the import file, as in `gradebook-canvas.csv`. It's stored with the class, so it must not change. */
   readonly platform: string
+  /** The menu items that take the import and the reports. */
+  readonly importAction: string
+  readonly returnAction?: string
+  /** Unlike `signature`, this accepts a file that the instructor has trimmed, or that's in another language. */
   matchesHeader(header: readonly string[]): boolean
   /** Finds the column with the platform's numeric user IDs, which also appear in the names of downloaded files. */
   findIdColumn?(header: readonly string[]): number
@@ -18,7 +31,8 @@ interface PlatformSheet {
   maxOf(name: string, at: number, table: Table): string | undefined
   /** The import skips every column whose header matches this, even if it's an assignment's. */
   readonly reservedWords?: RegExp
-  isComment?(name: string): boolean
+  /** Matches a column that shows its grades as something other than points, so that we can't read or write it. */
+  readonly notPoints?: RegExp
   /** Whether a column that takes no points can hold a letter grade. */
   isTextColumn?(name: string): boolean
   usesScale?(table: Table): boolean
@@ -43,13 +57,25 @@ const isComment = (name: string): boolean => headersFor('comments').includes(nor
 const moodleIdColumn = (header: readonly string[]): number =>
   [findColumn(header, ...headersFor('identifier')), findColumn(header, 'id')].find((at) => at >= 0) ?? -1
 
+const worksheetHeaders = [
+  ...['Department', 'Institution', 'Phone', 'Mobile phone', 'City/town', 'Country', 'Status', 'Marker', 'Online text'],
+  ...['Allow submissions from', 'Due date', 'Cut-off date', 'Time limit', 'Marking workflow state', 'Last modified .*'],
+  ...['Grade', 'Scale', 'Maximum grade', 'Grade can be changed', 'Feedback comments'],
+]
+
 /**
  * To support another platform's gradebook, add an entry. The formats follow Canvas's `gradebook_exporter.rb` and
  * `gradebook_importer.rb`, Moodle's `mod/assign`, and the documentation of Blackboard and Brightspace.
  */
-const platformSheets: readonly PlatformSheet[] = [
+const platformSheets: readonly (PlatformSheet | ExportFormat)[] = [
   {
     platform: 'canvas',
+    name: 'Canvas',
+    importAction: 'Grades → Import',
+    returnAction: 'Re-Upload Submissions',
+    signature: [/^Section$/, /^Points Possible$/],
+    headers:
+      /^(?:Section|Integration ID|Root Account|Notes)$| \(\d+\)$|(?:Current|Final|Override) (?:Score|Points|Grade|Status)/,
     matchesHeader: (header) => {
       const id = findColumn(header, 'id')
       const section = findColumn(header, 'section')
@@ -64,6 +90,11 @@ const platformSheets: readonly PlatformSheet[] = [
   },
   {
     platform: 'moodle',
+    name: 'Moodle',
+    importAction: 'Upload grading worksheet',
+    returnAction: 'Upload multiple feedback files in a zip',
+    signature: [/^Last modified \(grade\)$/],
+    headers: new RegExp(`^(?:${worksheetHeaders.join('|')})$`, 'i'),
     matchesHeader: (header) =>
       [
         moodleIdColumn(header),
@@ -77,7 +108,6 @@ const platformSheets: readonly PlatformSheet[] = [
       const maxColumn = findColumn(header, ...headersFor('most'))
       return rows.map(({ cells }) => cells[maxColumn] ?? '').find((cell) => /\d/.test(cell)) ?? ''
     },
-    isComment,
     isForOneAssignment: true,
     feedbackDir: ({ name, number }) =>
       number === undefined || name === ''
@@ -98,6 +128,11 @@ const platformSheets: readonly PlatformSheet[] = [
   },
   {
     platform: 'brightspace',
+    name: 'Brightspace',
+    importAction: 'Enter Grades → Import',
+    returnAction: 'Add Feedback Files',
+    signature: [/^End-of-Line Indicator$/],
+    headers: /^End-of-Line|^Section| (?:Grade|Numerator|Denominator|Symbol)\b/,
     matchesHeader: (header) =>
       findColumn(header, 'orgdefinedid', 'org defined id') >= 0 || findColumn(header, 'end of line indicator') >= 0,
     isKept: (name) => /^(?:orgdefinedid|org defined id|username)$/.test(normalizeHeader(name)),
@@ -109,6 +144,11 @@ const platformSheets: readonly PlatformSheet[] = [
   },
   {
     platform: 'blackboard',
+    name: 'Blackboard',
+    importAction: 'Upload in the gradebook',
+    signature: [/^Username$/, /^Last Access$|\[Total Pts: /],
+    headers: /^(?:Last Access|Availability|Child Course ID|Grading Notes|Feedback to Learner|\w+ Format)$|\|\d+$/,
+    notPoints: /\[Total Pts: [^\]]*Percentage\]/i,
     matchesHeader: (header) =>
       findColumn(header, 'username') >= 0 &&
       (findColumn(header, 'availability') >= 0 || header.some((name) => /\[Total Pts: .*\|\d+$/i.test(name))),
@@ -117,10 +157,41 @@ const platformSheets: readonly PlatformSheet[] = [
     maxOf: (name) => /\[Total Pts: ([\d.,]+)(?!.*up to)[^\]]*\]\s*\|\d+$/i.exec(name)?.[1],
     quotesEveryCell: true,
   },
+  {
+    name: "Moodle's gradebook",
+    signature: [/^Last downloaded from this course$/],
+    headers: /^(?:Department|Institution|Suspended|Last downloaded .*)$|\(.+\)$/,
+  },
+  {
+    name: "Moodle's quiz",
+    signature: [/^Completed$/, /^Grade\/\d/],
+    headers: /^(?:Department|Institution|Stat(?:e|us)|Started(?: on)?|Completed|Time taken|Duration)$|\/\d/,
+  },
+  {
+    name: 'Gradescope',
+    signature: [/Lateness \(H:M:S\)$/],
+    headers:
+      /^(?:Sections?|section_name|Total Score|Status|Submission ID|\w+ Count)$|(?:Max Points|Submission Time|H:M:S\)|pts\))$/,
+  },
+  { name: 'Sakai', signature: [/^Display ID$/], headers: /^(?:Display ID|grade|Late submission)$/ },
+  {
+    name: 'Teams',
+    signature: [/^Assignments$/, /^Due Date$/, /^Tag$/],
+    headers: /^(?:Assignments|Due Date|Tag|Status|Feedback|(?:Max )?Points|Percent)$/,
+  },
+  { name: 'GitHub Classroom', signature: [/^github_id$/], headers: /^(?:github_id|section)$/ },
 ]
 
+const importable = platformSheets.filter((each) => 'platform' in each)
+
 export function formatOf({ platform }: Pick<PlatformSheet, 'platform'>): PlatformSheet {
-  return platformSheets.find((each) => each.platform === platform)!
+  return importable.find((each) => each.platform === platform)!
+}
+
+/** Returns a pattern for the headers that a platform wrote, given a file's headers and the labels of its rows. */
+export function findExportedHeaders(labels: readonly string[]): RegExp | undefined {
+  const hasLabel = (pattern: RegExp): boolean => labels.some((label) => pattern.test(label))
+  return platformSheets.find(({ signature }) => signature.every(hasLabel))?.headers
 }
 
 /** Whether the sheet covers one assignment, as Moodle's does, rather than a whole course. */
@@ -128,19 +199,9 @@ export function isWorksheet(sheet: Pick<PlatformSheet, 'platform'>): boolean {
   return formatOf(sheet).isForOneAssignment === true
 }
 
-/** Returns a warning if the platform would ignore this column of an import file. */
-export function warnIfIgnored(sheet: Pick<PlatformSheet, 'platform'>, header: string): string[] {
-  const words = formatOf(sheet).reservedWords?.exec(header)?.[0]
-  if (words === undefined) return []
-  return [
-    `The platform won't import "${header}", because it reserves "${words}" for its own totals. ` +
-      'Use a column with another name, and export the roster again.',
-  ]
-}
-
 /** Returns the format of the platform that exported a roster, if we recognize it. */
 export function detectFormat(header: readonly string[]): PlatformSheet | undefined {
-  return platformSheets.find((each) => each.matchesHeader(header))
+  return importable.find((each) => each.matchesHeader(header))
 }
 
 function isPointsPossible([first = '']: readonly string[]): boolean {

@@ -1,5 +1,6 @@
 /** Decides what a cell in a platform's gradebook means. */
-import type { GradeColumn, ImportSheet } from './import-sheet.ts'
+import { withoutThousands } from './cells.ts'
+import { cellsOf, type GradeColumn, type ImportSheet } from './import-sheet.ts'
 
 /** Only a number or an excusal can change a grade, and only an empty cell or one of ours can be overwritten. */
 export type CellMeaning = 'empty' | 'ours' | 'number' | 'excusal' | 'unknown'
@@ -7,6 +8,8 @@ export type CellMeaning = 'empty' | 'ours' | 'number' | 'excusal' | 'unknown'
 export interface Cell {
   /** The cell's text when the roster was exported. */
   readonly entry: string
+  /** The entry as {@link normalizeGrade} returns it. */
+  readonly value: string
   readonly meaning: CellMeaning
 }
 
@@ -18,16 +21,15 @@ const ungradedAttempt = /^(?:needs grading|in progress|ungraded)\s*(?:\((.*)\))?
 /** Canvas exports "EX", and its name for that is "Excused". Blackboard and Brightspace call it "Exempt". */
 const excusal = /^(?:ex|excused|exempt)$/i
 
-/** @param ours the values that we've exported to this cell, as {@link normalizeGrade} returns them */
-export function readCell(sheet: ImportSheet, column: GradeColumn, student: string, ours: readonly string[] = []): Cell {
+/** It takes the class's history to tell that a cell is ours, so this never says so. */
+export function readCell(sheet: ImportSheet, column: GradeColumn, student: string): Cell {
   const index = sheet.marks.indexOf(column)
-  const entry = sheet.entries?.find(([id]) => id === student)?.[1][index] ?? ''
-  const value = normalizeGrade(entry)
-  if (value === '') return { entry, meaning: 'empty' }
-  if (ours.includes(value)) return { entry, meaning: 'ours' }
-  if (decimal.test(value)) return { entry, meaning: 'number' }
-  if (excusal.test(value) || (value === 'N/A' && showsUnassigned(sheet, index))) return { entry, meaning: 'excusal' }
-  return { entry, meaning: 'unknown' }
+  const entry = cellsOf(sheet.entries, student)?.[index] ?? ''
+  const value = normalizeGrade(withoutThousands(entry, column.max))
+  if (value === '') return { entry, value, meaning: 'empty' }
+  if (decimal.test(value)) return { entry, value, meaning: 'number' }
+  const isExcusal = excusal.test(value) || (value === 'N/A' && showsUnassigned(sheet, index))
+  return { entry, value, meaning: isExcusal ? 'excusal' : 'unknown' }
 }
 
 /** Platforms export the 80 that we wrote as "80.00" or "80,00". */

@@ -6,14 +6,13 @@ export interface TableRow {
   readonly line: number
   /** The row's cells, trimmed and padded with empty cells to the length of the header. */
   readonly cells: readonly string[]
-  /** Set if the row has more commas than the header, as a decimal comma before an empty last cell would cause. */
-  readonly hasExtraComma?: true
 }
 
 /** A parsed CSV file, without any title lines above its header. */
 export interface Table {
   readonly header: readonly string[]
   readonly rows: readonly TableRow[]
+  readonly delimiter?: string
 }
 
 const delimiters = [',', ';', '\t', '|']
@@ -58,10 +57,10 @@ export function readTable(
   const rows = best.rows.slice(best.at + 1).filter(({ cells }) => !cells.every((cell) => cell === ''))
   return {
     header,
+    delimiter: best.delimiter,
     rows: rows.map(({ line, cells }) => ({
       line: line + skipped,
       cells: fitToHeader(cells, header, label, line + skipped),
-      ...(best.delimiter === ',' && cells.length > header.length && { hasExtraComma: true }),
     })),
   }
 }

@@ -1,7 +1,7 @@
 import { UsageError, type CliError, inputRequiredError } from '../../shared/failure.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
-import { isBlank, cleanCell } from './cells.ts'
-import { headersFor, normalizeHeader } from './column-names.ts'
+import { cleanCell, isBlank as isBlankCell } from './cells.ts'
+import { headersFor, isInstructorsColumn, normalizeHeader } from './column-names.ts'
 import {
   dayMs,
   inferDayOrder,
@@ -11,7 +11,8 @@ import {
   parseTimestamp,
   type DateOptions,
 } from './timestamps.ts'
-import { extensionIn, hasLateNote, isKnownStatus, statusIn, worksheetOf, type Worksheet } from './moodle-worksheet.ts'
+import { extensionIn, isKnownStatus, lateNoteIn, statusIn, worksheetOf, type Worksheet } from './moodle-worksheet.ts'
+import { distanceFromStatus, maxZoneGapMs, zoneAdvice } from './moodle-times.ts'
 import { normalize, parseDate } from './parse-date.ts'
 import type { Table, TableRow } from './read-table.ts'
 import type { ColumnOverrides, ColumnMap } from './roster-columns.ts'
@@ -20,7 +21,7 @@ import { asFlag, type SpellOption } from '../spell-option.ts'
 
 /** A time, deadline, or status that we couldn't interpret. It stops the run only if a grade depends on it. */
 export interface TimeProblem {
-  readonly about: 'submission time' | 'deadline' | 'status' | 'column'
+  readonly about: 'submission time' | 'deadline' | 'status' | 'column' | 'zone'
   /** The affected student's ID. Absent if the problem affects a whole column or is only a warning. */
   readonly student?: string
   /** Set if the problem is a column that we don't read. It says whether that seems to have extra days or dates. */
@@ -92,13 +93,7 @@ export class RosterTimes {
     const isOverride = (i: number): boolean => normalizeHeader(this.#table.header[i]!) === 'handed in'
     const isExported = this.#worksheet !== undefined && !isOverride(column)
     const hasBlankOverride = isExported && this.#columns.get('handed_in')?.some(isOverride)
-    const isFlaggedLate = isExported && hasLateNote(this.#cell(row, 'status'))
-    const timeCell = {
-      text,
-      isExported,
-      ...(hasBlankOverride && { hasBlankOverride }),
-      ...(isFlaggedLate && { isFlaggedLate }),
-    }
+    const timeCell = { text, isExported, ...(hasBlankOverride && { hasBlankOverride }) }
     const isEmptyCell = this.#columns.has('handed_in') && isBlank(text) && this.#worksheet === undefined
     const status = this.#statusOf(row, id)
     return {
@@ -115,8 +110,9 @@ export class RosterTimes {
   }
 
   /** Looks for problems that only show up across a whole column. */
-  checkColumns(rows: readonly TableRow[]): void {
+  checkColumns(rowsById: ReadonlyMap<string, TableRow>, rows: readonly TableRow[]): void {
     this.#checkDueDates(rows)
+    this.#checkZone(rowsById)
     const mapped = [...this.#columns.values()].flat()
     for (const [column, name] of this.#table.header.entries()) {
       if (mapped.includes(column)) continue
@@ -188,6 +184,31 @@ export class RosterTimes {
         `To use the roster's deadlines, add ${this.#choose('due', column)}. To ignore them, add ${this.#choose('due', '')}.`,
     )
     this.problems.push({ about: 'column', failure })
+  }
+
+  /** If a time is further from its status than any zone could explain, the class just has another deadline than Moodle. */
+  #checkZone(rows: ReadonlyMap<string, TableRow>): void {
+    const { header } = this.#table
+    const column = this.#columns.get('handed_in')?.find((i) => !isInstructorsColumn(header[i]!))
+    if (this.#worksheet === undefined || column === undefined || this.#due === null) return
+    const checked = [...rows].flatMap(([student, row]) => {
+      const status = this.#cell(row, 'status')
+      const time = cleanCell(row.cells[column]!)
+      const at = parseTimestamp(time, this.#options)
+      const own = extensionIn(status) ?? this.#cell(row, 'due')
+      const deadline = isBlank(own) ? this.#due! : parseTimestamp(own, { ...this.#options, isDeadline: true })
+      if (at === undefined || deadline === undefined || statusIn(status) !== 'submitted') return []
+      return { student, row, status, time, distance: distanceFromStatus(at - deadline, lateNoteIn(status)) }
+    })
+    if (checked.some(({ distance }) => distance > maxZoneGapMs)) return
+    const { zone } = this.#options
+    for (const { student, row, status, time } of checked.filter(({ distance }) => distance > 0)) {
+      const failure = inputRequiredError(
+        `${this.#file}, line ${row.line}: Moodle's status, "${safeLine(status)}", contradicts the time "${safeLine(time)}" in the time zone ${zone ?? 'UTC'}.`,
+        `${zoneAdvice(zone, this.#spell)} Also check that ${this.#spell('due')} is Moodle's due date.`,
+      )
+      this.problems.push({ about: 'zone', student, failure })
+    }
   }
 
   #statusOf(row: TableRow, student: string): Student['status'] {
@@ -272,6 +293,11 @@ export class RosterTimes {
     const cells = (this.#columns.get(meaning) ?? []).map((i) => cleanCell(row.cells[i]!))
     return cells.find((cell) => cell !== '') ?? ''
   }
+}
+
+/** A platform writes "Never" for a time that has yet to come. */
+function isBlank(cell: string): boolean {
+  return isBlankCell(cell) || /^never$/i.test(cell)
 }
 
 const deadlineHeader = /\b(?:extensions?|extended|deadline|due)\b/

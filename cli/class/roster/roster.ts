@@ -1,4 +1,5 @@
 import { UsageError } from '../../shared/failure.ts'
+import { note, type Message } from '../messages/message.ts'
 import { cleanCell, isBlank, trailingNumber } from './cells.ts'
 import { meansNew } from './identity.ts'
 import { importSheetOf, type ImportSheet } from './import-sheet.ts'
@@ -31,7 +32,7 @@ export interface Roster {
   /** Extra identifiers from unmapped columns that can match a submission to a student, keyed by student ID. */
   readonly aliases: ReadonlyMap<string, readonly string[]>
   /** Notes for the instructor about how the roster was interpreted. */
-  readonly remarks: readonly string[]
+  readonly messages: readonly Message[]
   /** Names the filled columns that are neither a field's nor a platform's. They can only supply aliases. */
   readonly unreadColumns: readonly string[]
   /** The grade columns that the options name. */
@@ -39,8 +40,6 @@ export interface Roster {
   /** The students whose deadline is a date that the instructor entered. */
   readonly typedDeadlines: readonly Student[]
   readonly timeProblems: readonly TimeProblem[]
-  /** The number of timestamps that were read as UTC because no time zone was given in the cell or in the options. */
-  readonly withoutZone: number
   /**
    * Whether the timestamps without a time zone come from a platform, in which case we can't assume that they're in UTC.
    */
@@ -51,8 +50,6 @@ export interface Roster {
   readonly hasGroups: boolean
   /** Set if the roster is a gradebook export that the platform can import again with our grades filled in. */
   readonly sheet: ImportSheet | undefined
-  /** Set if the roster has grades, but can't be filled in. It tells the instructor which file we need instead. */
-  readonly sheetAdvice?: string
 }
 
 export interface RosterOptions extends TimeOptions, ColumnOptions {
@@ -62,6 +59,8 @@ export interface RosterOptions extends TimeOptions, ColumnOptions {
   readonly columns?: string | undefined
   /** The encoding to use if it can't be detected. Default: windows-1252. */
   readonly encoding?: string | undefined
+  /** How messages name the file. Default: by its path. */
+  readonly label?: string
 }
 
 export const rosterFormatHint = 'Use a CSV file with a header row such as "id,name,email,group,extension".'
@@ -141,9 +140,9 @@ class RosterParser {
     }
     const usesOurTimeColumn = this.#table.header.some((name) => normalizeHeader(name) === 'handed in')
     const students = [...found.values()].map(({ student }) => student)
-    this.#times.checkColumns(rows)
-    const { withoutZone, problems: timeProblems } = this.#times
     const rowsById = new Map([...found].map(([id, { row }]) => [id, row]))
+    this.#times.checkColumns(rowsById, rows)
+    const { withoutZone, problems: timeProblems } = this.#times
     const mapped = new Set([...this.#columns.values()].flat())
     const sheet = importSheetOf(this.#table, rowsById, this.#labColumns, this.#otherGrades)
     const gradeColumns = sheet?.marks.map(({ name }) => this.#table.header.indexOf(name)) ?? []
@@ -151,21 +150,15 @@ class RosterParser {
       students,
       others: this.#staffRows.map((row) => this.#personIn(row, `line ${row.line}`)),
       aliases: findAliases(rowsById, (column) => !mapped.has(column)),
-      remarks: this.#remarks(),
+      messages: this.#listNotes().map((text) => note(text)),
       unreadColumns: listUnreadColumns(this.#table, [...mapped, ...gradeColumns], rows),
       gradeColumns: this.#labColumns,
       typedDeadlines: students.filter((student) => this.#times.hasTypedDeadline(student, rowsById.get(student.id)!)),
       timeProblems,
-      withoutZone,
       lacksZone: !usesOurTimeColumn && students.some(({ handedIn }) => handedIn !== undefined) && withoutZone > 0,
       hasDeadlines: this.#times.hasDeadlines,
       hasGroups: rows.some((row) => this.#cell(row, 'group') !== ''),
       sheet,
-      ...(isGradebookExport(this.#table) && {
-        sheetAdvice:
-          `Ignoring the grades in ${this.#file}, because it's an export of Moodle's gradebook. ` +
-          "To count them and get a file to upload, use each assignment's grading worksheet as its roster.",
-      }),
     }
   }
 
@@ -253,15 +246,19 @@ class RosterParser {
     return false
   }
 
-  #remarks(): string[] {
-    const remarks: string[] = []
+  #listNotes(): string[] {
+    const notes: string[] = []
     if (this.#duplicateRows > 0) {
       const duplicates = formatCount(this.#duplicateRows, 'duplicate rows')
-      remarks.push(`The roster has ${duplicates}. Using each student's latest submission time.`)
+      notes.push(`The roster has ${duplicates}. Using each student's latest submission time.`)
     }
     if (this.#skippedRows.length > 0)
-      remarks.push(`Ignoring roster rows that aren't students: ${this.#skippedRows.join(', ')}.`)
-    return remarks
+      notes.push(`Ignoring roster rows that aren't students: ${this.#skippedRows.join(', ')}.`)
+    if (isGradebookExport(this.#table))
+      notes.push(
+        "This is an export of Moodle's gradebook. To count your edits there and get files to upload, give each assignment its grading worksheet as its roster.",
+      )
+    return notes
   }
 
   #cells(row: TableRow, meaning: RosterField): string[] {

@@ -49,8 +49,6 @@ export interface TimeCell {
   readonly isExported: boolean
   /** Set if the platform wrote it, and the instructor's own `handed_in` cell in that row is blank. */
   readonly hasBlankOverride?: true
-  /** Set if the platform wrote it, and the row's status says that it's late. */
-  readonly isFlaggedLate?: true
   /** If the student has several rows, as in a form's responses, the earliest time in them, in ms since 1970. */
   readonly firstResponseAt?: number
 }

@@ -1,6 +1,6 @@
 /** Compares the people whom each upload names with the students who get it. It never changes a match. */
 import { fullLine } from '../../../shared/safe-text.ts'
-import { formatNames } from '../../shared/format-names.ts'
+import { ask, type Message, type Topic } from '../messages/message.ts'
 import { nameKey } from '../roster/name-keys.ts'
 import type { Roster } from '../roster/roster.ts'
 import { displayName, type Student } from '../roster/student.ts'
@@ -8,13 +8,31 @@ import { matchPeople, type Submission } from './find-submissions.ts'
 import { hasName, type Matches } from './match-students.ts'
 import { isCanvasName, type Owner } from './platform-names.ts'
 
-/** Returns at most one line for each kind of disagreement. */
-export function describeDisputedOwners(submissions: readonly Submission[], matches: Matches, roster: Roster): string[] {
+const regrouped: Topic = {
+  kind: 'upload and groups',
+  text: 'These uploads disagree with your groups.',
+  fix: "If the groups have changed, correct this assignment's, and grade again.",
+  keep: 'If your groups are right',
+}
+
+const leftOut: Topic = {
+  kind: 'submitter left out',
+  text: "These submitters don't get their upload.",
+  fix: 'Give the assignment a roster with the columns "id" and "submission", and a row for every partner whom the upload counts for.',
+  keep: "If it shouldn't count for them",
+}
+
+/** @param grades the labs that the submissions are for */
+export function askAboutOwners(
+  submissions: readonly Submission[],
+  matches: Matches,
+  roster: Roster,
+  grades: readonly string[],
+): Message[] {
   const { students } = roster
   const groups = [...new Set(students.map(({ group }) => group))].filter((group) => group !== '')
   const findPartner = partnerFinder(submissions, roster)
-  const regrouped: string[] = []
-  const leftOut: string[] = []
+  const messages: Message[] = []
   for (const submission of submissions) {
     const { name, owners: named } = submission
     const owners = students.filter(({ id }) => matches.owners.get(name)?.includes(id))
@@ -23,31 +41,26 @@ export function describeDisputedOwners(submissions: readonly Submission[], match
     const shown = `"${fullLine(name)}"`
     // A "submission" cell overrides the names, but one partner's cell also takes the upload from the others.
     const isAssigned = matches.files.has(name)
-    if (named.length > 1) {
-      const missed = named.filter((person) => {
-        const ids = findPartner(person)
-        if (ids === undefined) return !isAssigned
-        return students.some((student) => ids.includes(student.id) && student.submission === '' && !getsIt(student))
-      })
-      if (missed.length > 0) leftOut.push(`${formatNames(missed.map(describePerson))} in ${shown}`)
+    for (const person of named.length > 1 ? named : []) {
+      const ids = findPartner(person)
+      const about = { facts: [name, person.identifiers], details: [`${describePerson(person)} in ${shown}`] }
+      if (ids === undefined && !isAssigned) messages.push(ask(leftOut, about))
+      const missed = students.filter(
+        (student) => ids?.includes(student.id) && student.submission === '' && !getsIt(student),
+      )
+      messages.push(...missed.map((student) => ask(leftOut, { ...about, student, grades, details: [shown] })))
     }
     const conflict = groups.length === 0 || isAssigned ? undefined : findConflict(submission, owners, students, groups)
-    if (conflict !== undefined) regrouped.push(`${shown} ${conflict}`)
+    if (conflict === undefined) continue
+    const affected = students.filter((student) =>
+      [...owners, ...conflict.others].some((each) => areTeammates(each, student)),
+    )
+    const details = [`${shown} ${conflict.text}`]
+    messages.push(
+      ...affected.map((student) => ask(regrouped, { student, grades, facts: [name, student.group], details })),
+    )
   }
-  const line = (problem: string, items: readonly string[], fix: string): string[] =>
-    items.length === 0 ? [] : [`${problem}: ${items.join('; ')}. ${fix}`]
-  return [
-    ...line(
-      'These uploads disagree with your groups',
-      regrouped,
-      "If the groups have changed, correct this assignment's.",
-    ),
-    ...line(
-      "These submitters don't get their upload",
-      leftOut,
-      'Give the assignment a roster with the columns "id" and "submission", and a row for every partner whom the upload counts for.',
-    ),
-  ]
+  return messages
 }
 
 /** Returns a function that matches one of an upload's submitters, whatever the "submission" column says. */
@@ -62,30 +75,37 @@ function partnerFinder(
   return (person) => ids?.get(String(partners.indexOf(person)))
 }
 
-/** Says how an upload contradicts the groups, as the end of a sentence that starts with its name. */
+/**
+ * Says how an upload contradicts the groups, as the end of a sentence that starts with its name, and whom it points to
+ * besides its owners.
+ */
 function findConflict(
   submission: Submission,
   owners: readonly Student[],
   students: readonly Student[],
   groups: readonly string[],
-): string | undefined {
+): { text: string; others: readonly Student[] } | undefined {
   const first = owners[0]!
-  if (!owners.every((owner) => areTeammates(owner, first))) return `is from ${owners.map(describeMember).join(' and ')}`
-  if (namesOtherGroup(submission, first, groups)) return `is from ${describeMember(first)}`
+  if (!owners.every((owner) => areTeammates(owner, first)))
+    return { text: `is from ${owners.map(describeMember).join(' and ')}`, others: [] }
+  const named = findNamedGroup(submission, first, groups)
+  if (named !== undefined)
+    return { text: `is from ${describeMember(first)}`, others: students.filter(({ group }) => group === named) }
   // Canvas names a group's upload after the group, with one member's user ID. On Moodle, that ID is the group's.
   if (first.number === undefined || !submission.paths?.some(isCanvasName)) return undefined
   const user = students.find(({ number }) => number === submission.owners[0]?.number)
-  if (user === undefined) return first.group === '' ? undefined : "has a user ID that isn't in the roster"
-  return areTeammates(user, first) ? undefined : `has the user ID of ${describeMember(user)}`
+  if (user === undefined)
+    return first.group === '' ? undefined : { text: "has a user ID that isn't in the roster", others: [] }
+  return areTeammates(user, first) ? undefined : { text: `has the user ID of ${describeMember(user)}`, others: [user] }
 }
 
 /** Brightspace and older Moodle versions put the group before the submitter's name. */
-function namesOtherGroup({ owners }: Submission, student: Student, groups: readonly string[]): boolean {
+function findNamedGroup({ owners }: Submission, student: Student, groups: readonly string[]): string | undefined {
   const person = owners[0]?.person
-  if (person === undefined || hasName(student, person)) return false
+  if (person === undefined || hasName(student, person)) return undefined
   const key = nameKey(person)
   const isPrefix = (group: string): boolean => key === nameKey(`${group} ${student.name}`)
-  return !isPrefix(student.group) && groups.some(isPrefix)
+  return isPrefix(student.group) ? undefined : groups.find(isPrefix)
 }
 
 function areTeammates(a: Student, b: Student): boolean {

@@ -242,7 +242,9 @@ function submissionsIn(folder: Entry, { manifests, people }: SearchOptions, pref
       const isFolder = kind === 'folder'
       const info = { name: submission, owners: [owner], returnTo: isFolder ? returnTo : namePrefix, ...timing }
       const isEntireSubmission = isFolder || (file === '' && isArchive(entry))
-      add(info, name, isEntireSubmission ? entry : file === '' ? undefined : { ...entry, name: file })
+      if (isEntireSubmission || file !== '') add(info, name, isEntireSubmission ? entry : { ...entry, name: file })
+      // Blackboard's receipt may have pasted code amid other text. Without an extension, it's asked about instead of run.
+      else add(info, name, /[{}]/.test(textOf(entry)) ? { ...entry, name: 'receipt' } : undefined)
     } else if (kind === 'folder' || kind === 'link')
       add({ name, owners: [{ identifiers: [[name]] }], returnTo }, name, entry)
     else if (isArchive(entry)) {

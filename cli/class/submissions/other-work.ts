@@ -10,7 +10,7 @@ export interface OtherWork {
   readonly text: string
 }
 
-/** Looks only for each lab's main TypeScript file by name, which is quick, and enough for a notice. */
+/** Looks only for each lab's main TypeScript file by name, which is quick, and enough for a note. */
 export function findOtherWork(submission: string, { files }: Scan, labs: readonly Manifest[]): OtherWork[] {
   return files.flatMap((file) => {
     const lab = labs.find((each) => each.files[0] === file.name)

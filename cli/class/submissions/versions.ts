@@ -4,9 +4,6 @@ import { findManifest } from '../../grading/lab/manifest.ts'
 import { contentHash, isGradable, workKey, type LabSubmission, type SubmittedFile } from './lab-submission.ts'
 import { fileDateToleranceMs } from './upload.ts'
 
-/** Why a version stays the newest, even though a later download has the same submission. */
-type KeepReason = 'absent' | 'unclear' | 'unusable' | 'older' | 'untimed'
-
 /**
  * Returns each submission's newest version of each lab, and the others under names of their own. An untimed upload
  * is never the newest, because we only grade it to see whether its time matters.
@@ -32,23 +29,19 @@ export function listVersions(arranged: readonly LabSubmission[]): LabSubmission[
   return [...earlier, ...arranged.filter(({ supersededBy }) => supersededBy === undefined)]
 }
 
-/** Returns undefined if the version from the later download is the newer one. */
-export function reasonToKeep(earlier: LabSubmission, later: LabSubmission): KeepReason | undefined {
-  if (earlier.trouble !== undefined || contentHash(earlier) === contentHash(later)) return undefined
-  if (earlier.undecided !== undefined && later.trouble === undefined) return undefined
+/** Whether a version stays the newest, even though a later download has the same submission. */
+function staysNewest(earlier: LabSubmission, later: LabSubmission): boolean {
+  if (earlier.trouble !== undefined || contentHash(earlier) === contentHash(later)) return false
+  if (earlier.undecided !== undefined && later.trouble === undefined) return false
   // Class state 1 may have unmodified starter code, stored as if it were the student's work.
   const isStarter = ({ text }: SubmittedFile): boolean => isStarterText(text, findManifest(earlier.lab))
-  if (later.missing === 'untouched' && earlier.files.every(isStarter)) return undefined
-  if (later.state === 'untimed') return 'untimed'
-  if (later.missing === 'unclear') return 'unclear'
-  if (later.missing !== undefined) return 'absent'
-  if (later.trouble !== undefined) return 'unusable'
-  return !later.isChosen && isOlder(later, earlier) ? 'older' : undefined
+  if (later.missing === 'untouched' && earlier.files.every(isStarter)) return false
+  return later.missing !== undefined || later.trouble !== undefined || (!later.isChosen && isOlder(later, earlier))
 }
 
 /** Chooses the lab and its challenge separately, because an upload may contain either one alone. */
 function chooseNewer(earlier: LabSubmission, later: LabSubmission): LabSubmission {
-  const newer = reasonToKeep(earlier, later) === undefined ? later : withSkippedDownload(earlier, later)
+  const newer = staysNewest(earlier, later) ? withSkippedDownload(earlier, later) : later
   const { challenge } = hasNewerChallenge(later, earlier) ? later : earlier
   return challenge === undefined ? newer : { ...newer, challenge }
 }

@@ -2,6 +2,7 @@
 import type { ClassSettings } from '../grades/class-settings.ts'
 import type { ManualGrade } from '../grades/student-grade.ts'
 import type { ClassHistory } from '../history/history.ts'
+import type { ImportSheet } from '../roster/import-sheet.ts'
 import type { Student } from '../roster/student.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { AssignmentBase, ScoredAssignment } from './scored-assignment.ts'
@@ -61,6 +62,16 @@ export function labAssignments(term: Pick<StoredTerm, 'assignments'> | undefined
 
 export function scoredAssignments(term: Pick<StoredTerm, 'assignments'> | undefined): ScoredAssignment[] {
   return term?.assignments.filter((assignment) => assignment.kind !== 'labs') ?? []
+}
+
+/** Returns the platform's sheet for an assignment's grades, if it has one. */
+export function sheetOf(assignment: Assignment): ImportSheet | undefined {
+  return assignment.kind === 'labs' ? assignment.settings.sheet : assignment.sheet
+}
+
+/** Returns the names of an assignment's grades: its labs, or else its own. */
+export function gradesOf({ kind, name, labs }: Pick<Assignment, 'kind' | 'name' | 'labs'>): readonly string[] {
+  return kind === 'labs' ? labs : [name]
 }
 
 /** Returns the lab assignments whose work counts toward grades. */

@@ -3,8 +3,8 @@ import { indexSubmissions } from '../grades/ownership.ts'
 import { moveRecords, type StudentMoves } from '../history/follow-students.ts'
 import { emptyHistory } from '../history/history.ts'
 import { updateUploads } from '../history/update-uploads.ts'
-import { codeKey, uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
-import { arrangeVersions, reasonToKeep } from '../submissions/versions.ts'
+import { codeKey, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
+import { arrangeVersions } from '../submissions/versions.ts'
 import { labAssignments, type LabAssignment, type StoredTerm } from './assignment.ts'
 import type { Declaration, DeclaredLabs } from './declaration.ts'
 
@@ -16,8 +16,8 @@ export interface BuiltTerm extends StoredTerm, StudentMoves {
 export interface KeptWork {
   readonly submission: string
   readonly lab: string
-  /** Whether the download has no file for it, other code, or files that we can't choose from. */
-  readonly reason: 'absent' | 'replaced' | 'unclear'
+  /** Whether the download has no file for it, or other code. */
+  readonly reason: 'absent' | 'replaced'
 }
 
 /** Builds the term from its declaration. Of the stored class, it uses only the work and the students' records. */
@@ -52,7 +52,7 @@ export function withoutHistory(term: StoredTerm): StoredTerm {
   const assignments = term.assignments.map((each) =>
     each.kind === 'labs' ? { ...each, downloads: [listed.filter(({ lab }) => each.labs.includes(lab))] } : each,
   )
-  const fresh = buildTerm({ earlier: undefined, settings: term.settings, assignments, remarks: [] })
+  const fresh = buildTerm({ earlier: undefined, settings: term.settings, assignments, messages: [] })
   return { ...fresh, manualGrades: term.manualGrades, history: term.history }
 }
 
@@ -100,15 +100,11 @@ function withLastDigests(work: readonly LabSubmission[], graded: readonly LabSub
   return work.map((each) => (each.isArchived ? { ...each, digest: digests.get(keyOf(each)) } : each))
 }
 
-/** Work that one of the downloads has isn't worth a note, unless a later upload of it is unreadable. */
+/** Work that one of the downloads has isn't worth a note. */
 function findKeptWork(counted: readonly LabSubmission[], listed: readonly LabSubmission[]): KeptWork[] {
-  const latest = new Map(listed.map((work) => [workKey(work), work]))
   const byOwner = Map.groupBy(listed, ({ owners, submission }) => owners?.[0]?.id ?? submission)
   return counted.flatMap((work): KeptWork[] => {
     const { submission, lab, missing, owners, isArchived } = work
-    const later = latest.get(workKey(work))
-    const reason = later && reasonToKeep(work, later)
-    if (reason === 'unclear') return [{ submission, lab, reason }]
     const own = byOwner.get(owners?.[0]?.id ?? submission)?.filter((each) => each.lab === lab) ?? []
     if (!isArchived || missing !== undefined || own.some((each) => codeKey(each) === codeKey(work))) return []
     const hasFile = own.some((each) => each.missing !== 'absent')

@@ -1,38 +1,46 @@
 /** Chooses the platform's column for each of a term's grades. Everything else only looks up that choice. */
 import type { CliError } from '../../shared/failure.ts'
+import type { Message } from '../messages/message.ts'
 import { headersOf, type ImportSheet } from '../roster/import-sheet.ts'
 import { isSameAssignment } from '../roster/moodle-worksheet.ts'
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
-import { isWorksheet } from '../roster/platform-sheets.ts'
-import type { Assignment, StoredTerm } from './assignment.ts'
+import { formatOf, isWorksheet } from '../roster/platform-sheets.ts'
+import { listStudents } from '../roster/student.ts'
+import { gradesOf, sheetOf, type Assignment, type StoredTerm } from './assignment.ts'
 import { ColumnChooser, type Choice, type ColumnHistory, type Owner } from './column-chooser.ts'
 import { askAboutColumns } from './column-questions.ts'
-import { compareExports } from './compare-exports.ts'
+import { compareExports, type OtherExports } from './compare-exports.ts'
 import { trackNewColumns } from './new-columns.ts'
 
 /**
  * Sets `targets` in each of the term's sheets, or returns a question and removes it from the sheets in question.
  *
  * @param earlier the class before its rosters were read again. Default: they're the same ones.
- * @param classExport the class's roster, to compare with the assignments' own exports. Default: don't compare them.
+ * @param others the exports to compare with those sheets. Default: keep the last comparison.
  */
 export function chooseColumns<Term extends StoredTerm>(
   term: Term,
   earlier: StoredTerm = term,
-  classExport?: ImportSheet,
-): { term: Term; question: CliError | undefined; remarks: readonly string[] } {
+  others?: OtherExports,
+): { term: Term; question: CliError | undefined; messages: readonly Message[] } {
   const owners = listOwners(term)
   const history = { ...readHistory(earlier), isNewExport: earlier !== term }
   const chooser = new ColumnChooser(owners, history)
   const all = owners.flatMap((owner) =>
     owner.grades.map((grade) => ({ owner, grade, ...chooser.choose(owner, grade) })),
   )
-  const choices = all.map((choice) => checkSharing(choice, all))
+  const choices = all.map((choice) => checkSharing(checkPoints(choice), all))
+  const students = listStudents(term.settings)
+  const comparisons = new Map(
+    others && choices.map((choice) => [choice, compareExports(choice, others, chooser, students)]),
+  )
   const withTargets = (sheet: ImportSheet, assignment?: Assignment): ImportSheet => {
     const own = choices.filter(({ owner }) => owner.assignment === assignment)
     const { targets: _earlier, ...rest } = sheet
     if (own.some(({ question }) => question !== undefined)) return rest
-    return { ...rest, targets: own.flatMap(({ grade, header }) => (header === undefined ? [] : [[grade, header]])) }
+    const rivals = own.flatMap((choice) => comparisons.get(choice)?.rivals ?? [])
+    const targets = own.flatMap(({ grade, header }) => (header === undefined ? [] : [[grade, header] as const]))
+    return { ...rest, targets, ...(rivals.length > 0 && { rivals }) }
   }
   const { sheet: classSheet, hasTermGrade } = term.settings
   const assignments = term.assignments.map((each): Assignment => {
@@ -41,31 +49,22 @@ export function chooseColumns<Term extends StoredTerm>(
     if (sheet === undefined) return each
     return { ...each, settings: { ...each.settings, sheet: withTargets(sheet, hasTermGrade ? each : undefined) } }
   })
-  const { newColumns, remarks } = trackNewColumns(choices, history, term, earlier)
+  const { newColumns, messages } = trackNewColumns(choices, history, term, earlier)
   const settings = { ...term.settings, ...(classSheet && { sheet: withTargets(classSheet) }), newColumns }
   const questions = choices.flatMap(({ question }) => question ?? [])
-  const compared =
-    classExport && compareExports(choices, classExport, chooser, term, earlier === term ? undefined : earlier)
   return {
     term: { ...term, assignments, settings },
-    question: askAboutColumns(questions, term) ?? compared?.question,
-    remarks: [...remarks, ...(compared?.remarks ?? [])],
+    question: askAboutColumns(questions, term),
+    messages: [...messages, ...[...comparisons.values()].flatMap((each) => each.messages)],
   }
 }
 
-/** Like {@link chooseColumns} for a stored class, whose columns are optional in class state 3. */
-export function withStoredColumns(term: StoredTerm): ReturnType<typeof chooseColumns<StoredTerm>> {
-  const hasColumns = listOwners(term).every(({ sheet }) => sheet.targets !== undefined)
-  return hasColumns ? { term, question: undefined, remarks: [] } : chooseColumns(term)
-}
-
-function listOwners({ settings, assignments }: StoredTerm): Owner[] {
+export function listOwners({ settings, assignments }: StoredTerm): Owner[] {
   const { sheet, hasTermGrade, labs, rules } = settings
   if (!hasTermGrade) return sheet === undefined ? [] : [{ sheet, grades: labs }]
   const owners = assignments.flatMap((assignment): Owner[] => {
-    const [own, grades] =
-      assignment.kind === 'labs' ? [assignment.settings.sheet, assignment.labs] : [assignment.sheet, [assignment.name]]
-    return own === undefined ? [] : [{ assignment, sheet: own, grades }]
+    const own = sheetOf(assignment)
+    return own === undefined ? [] : [{ assignment, sheet: own, grades: gradesOf(assignment) }]
   })
   const grades = rules?.letters.length ? [termGradeName, letterGradeName] : [termGradeName]
   return sheet === undefined ? owners : [...owners, { sheet, grades }]
@@ -81,6 +80,12 @@ function readHistory(earlier: StoredTerm): Omit<ColumnHistory, 'isNewExport'> {
   const distinct = new Map(records.map((each) => [`${each.labs.join()} ${each.column}`, each]))
   const headers = sheets.flatMap(headersOf)
   return { written: [...distinct.values(), ...chosen], headers }
+}
+
+function checkPoints(choice: Choice): Choice {
+  const { owner, grade, header } = choice
+  if (header === undefined || grade === letterGradeName || !formatOf(owner.sheet).notPoints?.test(header)) return choice
+  return { owner, grade, question: { kind: 'percentage', grade, sheet: owner.sheet, header, candidates: [] } }
 }
 
 /** An assignment that has no download yet writes nothing, so it raises no question, and yields to the others. */

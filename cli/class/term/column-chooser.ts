@@ -2,7 +2,7 @@
 import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import type { ExportedGrades } from '../history/history.ts'
 import { findSame, headersOf, idOf, type ImportSheet } from '../roster/import-sheet.ts'
-import { hasWordsOf, mentionedLabs, namedLabs } from '../roster/lab-titles.ts'
+import { hasOtherNumber, hasWordsOf, isNeutralTitle, mentionedLabs, namedLabs } from '../roster/lab-titles.ts'
 import { claimColumn, formerGradeName } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
 import { readCell } from '../roster/read-cell.ts'
@@ -62,7 +62,12 @@ export class ColumnChooser {
     if (byName !== undefined) return { header: byName[1] }
     // If the numbers are another lab's, the question is about sharing the column.
     const canTake = (header: string): boolean =>
-      !hasNumbers(sheet, header) || this.#history.written.some(({ column }) => column === header)
+      (!hasNumbers(sheet, header) &&
+        isNeutralTitle(
+          header,
+          this.#manifests.filter(({ id }) => owner.grades.includes(id)),
+        )) ||
+      this.#history.written.some(({ column }) => column === header)
     return this.#matchTitle(owner, grade, free, canTake) ?? { header: this.#findOnlyColumn(owner, free) }
   }
 
@@ -98,10 +103,10 @@ export class ColumnChooser {
     const labs = this.#manifests.filter(({ id }) => grades.includes(id))
     const named = headers.filter((header) => namedLabs(header, labs, assignment?.name).includes(grade))
     const mentions = headers.filter((header) => this.#labsIn(header, grades).includes(grade))
-    // A course may number its labs differently, so a title that only has our number doesn't beat one with the topic.
+    // A course may number its labs differently, so a title that only has our number doesn't beat "Lab 4: Multiaddr".
     const lab = labs.find(({ id }) => id === grade)!
     const isByNumber = named.every((header) => !hasWordsOf(header, lab, assignment?.name))
-    const rivals = isByNumber ? mentions.filter((header) => hasWordsOf(header, lab)) : []
+    const rivals = isByNumber ? mentions.filter((header) => hasWordsOf(header, lab) && hasOtherNumber(header, lab)) : []
     const likeliestFirst = [...rivals.filter(canTake), ...named, ...rivals.filter((header) => !canTake(header))]
     const [only, ...others] = named.length > 0 ? likeliestFirst : mentions
     if (only === undefined) return undefined
@@ -152,7 +157,7 @@ export class ColumnChooser {
   }
 }
 
-export function hasNumbers(sheet: ImportSheet, header: string): boolean {
+function hasNumbers(sheet: ImportSheet, header: string): boolean {
   const column = sheet.marks.find(({ name }) => name === header)
   return column !== undefined && sheet.rows.some(([student]) => readCell(sheet, column, student).meaning === 'number')
 }

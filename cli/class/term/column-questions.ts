@@ -4,7 +4,7 @@ import { inputRequiredError, type CliError } from '../../shared/failure.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { columnKey } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
-import { wordingFor } from '../spell-option.ts'
+import { spellingFor } from '../spell-option.ts'
 import { labAssignments, type StoredTerm } from './assignment.ts'
 
 /** Why a grade has no column on the platform. */
@@ -15,7 +15,7 @@ export type ColumnQuestion = {
   readonly candidates: readonly string[]
 } & (
   | { readonly kind: 'unclear' }
-  | { readonly kind: 'gone'; readonly header: string }
+  | { readonly kind: 'gone' | 'percentage'; readonly header: string }
   | { readonly kind: 'shared'; readonly header: string; readonly grades: readonly string[] }
 )
 
@@ -30,6 +30,11 @@ export function askAboutColumns(all: readonly ColumnQuestion[], term: StoredTerm
       'A Moodle worksheet holds one grade. Give each its own Moodle assignment and worksheet, or list the labs in one assignment.',
     )
   }
+  if (questions.some(({ kind }) => kind === 'percentage'))
+    return inputRequiredError(
+      message,
+      "Change the column's Primary Display to Score, and download the gradebook again.",
+    )
   const labs = labAssignments(term).flatMap((each) => each.labs)
   const open = questions.filter(({ kind, candidates }) => kind !== 'shared' || candidates.length > 0)
   // Offering a single line would invite pasting it unread.
@@ -37,7 +42,7 @@ export function askAboutColumns(all: readonly ColumnQuestion[], term: StoredTerm
     const answers = open.map(
       ({ grade, candidates }) => [columnKey(grade, labs), candidates[i] ?? candidates[0] ?? '<its header>'] as const,
     )
-    return `  ${wordingFor(term.settings).spell('columns', Object.fromEntries(answers))}`
+    return `  ${spellingFor(term.settings)('columns', Object.fromEntries(answers))}`
   })
   const has = (kind: ColumnQuestion['kind']): boolean => questions.some((each) => each.kind === kind)
   const fixes = [
@@ -61,6 +66,8 @@ function describe(question: ColumnQuestion): string {
   }
   if (question.kind === 'shared')
     return `${question.grades.join(' and ')} would overwrite each other in the column ${quote(question.header)}.`
+  if (question.kind === 'percentage')
+    return `The column for ${grade}, ${quote(question.header)}, has percentages, but Peerlab reads and writes points.`
   const guess = options === '' ? '' : ` Is it now ${options}?`
   return `The roster no longer has ${quote(question.header)}, which was the column for ${grade}.${guess}`
 }

@@ -4,11 +4,12 @@ import type { Revisions } from '../../grading/lab/revisions.ts'
 import type { YamlValue } from '../../shared/yaml-file.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
+import type { Message } from '../messages/message.ts'
 import type { DownloadOptions, ReadDownload } from '../read-download.ts'
-import type { ImportSheet } from '../roster/import-sheet.ts'
 import type { DayOrder } from '../roster/timestamps.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { AssignmentRules, LabAssignment, StoredTerm, SubmissionIndex } from './assignment.ts'
+import type { OtherExports } from './compare-exports.ts'
 import type { ScoredAssignment } from './scored-assignment.ts'
 
 /** What a class is, with its rosters and downloads read. */
@@ -19,8 +20,7 @@ export interface Declaration<Settings = DeclaredSettings> {
   readonly assignments: readonly (DeclaredLabs | ScoredAssignment)[]
   /** Applies the instructor's changes to the times of one student's uploads of one lab. */
   readonly editTimes?: ((own: readonly LabSubmission[]) => LabSubmission[]) | undefined
-  /** Sentences for the instructor. */
-  readonly remarks: readonly string[]
+  readonly messages: readonly Message[]
 }
 
 export type DeclaredSettings = Omit<ClassSettings, 'labs' | keyof SubmissionIndex>
@@ -41,11 +41,8 @@ export interface DeclaredLabs extends Omit<LabAssignment, 'settings'> {
 export interface GradingDeclaration extends Declaration<Omit<DeclaredSettings, 'shard' | 'gradedWith'>> {
   readonly key: Key | undefined
   readonly dateOrder: DayOrder | undefined
-  /** Set if the class file's top roster is an export of a platform's whole gradebook. */
-  readonly classExport?: ImportSheet | undefined
+  readonly otherExports?: OtherExports
   readonly downloads: readonly DeclaredDownload[]
-  /** Like `remarks`, but a run that changes nothing doesn't repeat them. */
-  readonly notices?: readonly string[]
   /** The answers files, by the name of their exam. An exam is listed once one of its files exists. */
   readonly answers: ReadonlyMap<string, readonly AnswersSource[]>
 }

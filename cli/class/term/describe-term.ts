@@ -1,17 +1,18 @@
 /** Describes a term in the terminal. */
-import { mean, sum } from '@peerlab/engine/measures'
+import { mean } from '@peerlab/engine/measures'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { columns, formatNumber } from '../../shared/format.ts'
 import type { ClassSettings } from '../grades/class-settings.ts'
 import { formatDuration, formatPercent, measureLateness } from '../grades/lateness.ts'
 import { findOwnership } from '../grades/ownership.ts'
+import { note, type Message } from '../messages/message.ts'
 import { studentDeadline, displayName, listStudents, type Student } from '../roster/student.ts'
 import { formatLateRule } from '../grades/late-rule.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import type { Assignment, LabAssignment, StoredTerm } from './assignment.ts'
 import { describeTime, formatTime, formatTimes } from './format-time.ts'
-import { countLetters, type AssignmentGrade, type TermResults } from './term-results.ts'
+import { countLetters, type TermResults } from './term-results.ts'
 import { describeRules, noRules } from './term-rules.ts'
 
 /** For a dry run, lists the class's rules, and each assignment's deadline, extensions, and late uploads. */
@@ -80,35 +81,25 @@ function describeLateUploads(
  *
  * @param now in ms since 1970
  */
-export function describeResults(term: TermResults, now = Infinity): string[] {
+export function describeResults(term: TermResults, now = Infinity): Message[] {
   const { assignments, students, timeZone } = term
-  const totals = ruleTotals(term)
-  const rows = assignments.map(({ name, weight }, i) => {
+  return assignments.flatMap(({ name: subject, isGraded }, i) => {
     const percents = students.flatMap((grade) => grade.assignments[i]!.percent ?? [])
-    const average = percents.length === 0 ? '-' : `${formatNumber(mean(percents), 1)}%`
-    const counts = totals.map(([, count]) => formatNumber(sum(students.map((grade) => count(grade.assignments[i]!)))))
-    return [name, formatNumber(weight), `${percents.length} of ${students.length}`, average, ...counts]
-  })
-  const pendingLines = assignments.flatMap(({ name, isGraded }, i) => {
-    const pending = students.filter((grade) => grade.assignments[i]!.status === 'pending')
-    if (!isGraded || pending.length === 0) return []
+    if (!isGraded || percents.length === 0) return []
+    const pending = students.filter(({ grade, assignments: own }) => grade !== null && own[i]!.status === 'pending')
     const names = pending.map(({ student, assignments: own }) => {
       const deadline = own[i]!.deadline ?? 0
       return `${displayName(student)}${deadline > now ? ` until ${formatTime(deadline, timeZone)}` : ''}`
     })
-    return `${name}: No grade yet for ${formatNames(names)}, so their weighted grade leaves it out.`
+    const graded = `${percents.length} of ${students.length} have a grade, with a mean of ${formatNumber(mean(percents), 1)}%.`
+    const gap = names.length === 0 ? '' : ` The weighted grade leaves it out for ${formatNames(names)}.`
+    return note(graded + gap, { subject })
   })
-  const header = ['assignment', 'weight', 'graded', 'mean', ...totals.map(([title]) => title)]
-  const letters = countLetters(term).map(([letter, count]) => `${letter} (${formatNumber(count)})`)
-  const letterLines = letters.length === 0 ? [] : [`Students with each letter: ${letters.join(', ')}.`]
-  return [...columns([header, ...rows]), ...letterLines, ...pendingLines]
 }
 
-/** A column that adds up a number over all students. */
-type Total = readonly [title: string, count: (grade: AssignmentGrade) => number]
-
-function ruleTotals({ rules }: TermResults): Total[] {
-  const dropped: Total = ['dropped', ({ isDropped }) => Number(isDropped)]
-  const days: Total = ['late days', ({ lateDays }) => lateDays]
-  return [...(rules.dropLowest.length === 0 ? [] : [dropped]), ...(rules.freeDays === 0 ? [] : [days])]
+export function summarizeTerm(term: TermResults): string | undefined {
+  const grades = term.students.flatMap(({ grade }) => grade ?? [])
+  if (!term.hasTermGrade || grades.length === 0) return undefined
+  const letters = countLetters(term).map(([letter, count]) => `${letter} (${formatNumber(count)})`)
+  return `Term grade: ${[`a mean of ${formatNumber(mean(grades), 1)}%`, ...letters].join(', ')}.`
 }

@@ -3,17 +3,24 @@ import type { GradeInputs } from '../grades/compute-grades.ts'
 import type { CountedWork } from '../grades/counted-work.ts'
 import { labCodeHasher } from '../grades/lab-code.ts'
 import { haveSameProgram } from '../grades/lab-program.ts'
-import type { Review } from '../grades/reviews.ts'
 import { setTimeOption, uploadId } from '../history/upload-ids.ts'
+import { ask, note, type Message, type Topic } from '../messages/message.ts'
 import { quoteStudentId } from '../shell-quote.ts'
 import { workKey, type LabSubmission, type SubmissionTime } from '../submissions/lab-submission.ts'
-import { hasGivenTime, isConfirmed, isGiven, timeOf, unknownTime } from '../submissions/upload.ts'
+import { hasGivenTime, isConfirmed, isGiven, isTyped, timeOf, unknownTime } from '../submissions/upload.ts'
 import type { StoredTerm } from './assignment.ts'
 import { withoutHistory } from './build-term.ts'
 import { describeTime, markFileDate } from './format-time.ts'
 import { describeScore, describeScores, findDifferences, type Difference, type Finding } from './grade-differences.ts'
 import { codeReportFinder, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
 import type { SettleGrade } from './spend-late-days.ts'
+
+const topic: Topic = {
+  kind: 'stored upload',
+  text: "The grade depends on a stored upload or time that today's files contradict.",
+  fix: 'Correct it as described. If a whole file of times was wrong, grade again with --reset-times <assignment>.',
+  keep: 'If the stored upload and its time are right',
+}
 
 export function compareWithFiles(
   term: StoredTerm,
@@ -47,10 +54,8 @@ function explain(difference: Difference, timeZone: string | undefined): Finding 
     student,
     lab,
     ...(needsRemark && { remark }),
-    ...(unconfirmed.length > 0 && {
-      review: toReview(difference, unconfirmed, timeZone),
-      whileUntimed: reviewWhileUntimed(difference, unconfirmed, timeZone),
-    }),
+    ...(unconfirmed.length > 0 && { message: toMessage(difference, unconfirmed, timeZone) }),
+    mayBeTooLow: (other.grade.score ?? 0) > actual.grade.score!,
   }
 }
 
@@ -77,72 +82,47 @@ function findCauses({ actual, other }: Difference): LabSubmission[] {
   return causes
 }
 
-function toReview(difference: Difference, causes: readonly LabSubmission[], timeZone: string | undefined): Review {
+/** The best upload counts, so a resubmission that earns less is only a note. */
+function toMessage(difference: Difference, causes: readonly LabSubmission[], timeZone: string | undefined): Message {
   const { student, actual, other } = difference
-  const { grade, work } = actual
-  const { lab, versions = [] } = work
-  const uploadIds = causes.map(uploadId)
-  const timeKey = ['files', lab, ...uploadIds, grade.score, other.grade.score].join(' ')
+  const { lab, versions = [], upload: best } = actual.work
 
   // An untimed upload isn't among the versions, and is only worth naming if there's no other cause.
   const counted = causes.filter((each) => versions.includes(each))
   const named = counted.length > 0 ? counted : causes
-  const isResubmission = named.every((each) => each === work.upload && mayBeResubmitted(each))
   const overwritten = named.find((each) => each.isOverwritten && findSameProgram(each, other.work) === undefined)
+  const about = { student, withdraw: overwritten && { lab, id: uploadId(overwritten) } }
+  const scores = `${lab}: today's files alone would give ${describeScores(difference)}`
+  if (named.every((each) => each === best && mayBeResubmitted(each))) {
+    const details = [scores, ...describeCause(best!, other.work, timeZone)]
+    return note('An earlier upload counts, as it does after a resubmission that earns less:', { ...about, details })
+  }
   const canReset = versions.length > 0 && versions.every((each) => !each.isOverwritten && !each.hasStaleFiles)
-  const reasons = [`today's files alone would give ${describeScores(difference)}`]
+  const details = [scores]
   for (const upload of named) {
-    reasons.push(...describeCause(upload, other.work, timeZone))
-    if (canReset || (isResubmission && upload === overwritten)) continue
-    reasons.push(`to correct or confirm its time, grade again with ${setTimeOption(upload)}`)
+    details.push(...describeCause(upload, other.work, timeZone))
+    if (!canReset) details.push(`to correct its time, grade again with ${setTimeOption(upload)}`)
   }
   if (canReset) {
     const option = `--reset-times ${quoteStudentId(student.id, `${lab}:`)}`
-    reasons.push(`if the stored time is a mistake, discard it for good: grade again with ${option}`)
+    details.push(`if the stored time is a mistake, discard it for good: grade again with ${option}`)
   }
-  return {
-    student,
-    lab,
-    grade,
-    reasons,
-    isQuestion: false,
-    timeKey,
-    uploadIds,
-    withdraw: overwritten && uploadId(overwritten),
-    resubmissionExplains: isResubmission ? 'all' : undefined,
-  }
+  const facts = causes.map((each) => [
+    uploadId(each),
+    timeOf(each).at,
+    isGiven(each.shownTime ?? unknownTime) && each.shownTime!.at,
+  ])
+  return ask(topic, { ...about, grades: [lab], facts, details })
 }
 
 /**
- * An untimed upload's entry already says that the grade may be too low, so this only adds that it may be too high. It
- * offers no withdrawal, because the upload that counts may be an honest student's only on-time work.
+ * A resubmission can't be earlier than the upload that it replaced, and the platform would have given it a new time. File
+ * dates are too unreliable to show that.
  */
-function reviewWhileUntimed(
-  difference: Difference,
-  causes: readonly LabSubmission[],
-  timeZone: string | undefined,
-): Review[] {
-  const { student, actual, other } = difference
-  const { grade, work } = actual
-  const upload = causes.find((each) => each === work.upload)
-  if (upload === undefined || (other.grade.score ?? 0) > grade.score!) return []
-  const reasons = [
-    `today's files alone would give ${describeScores(difference)}`,
-    ...describeCause(upload, other.work, timeZone),
-  ]
-  if (upload.isOverwritten)
-    reasons.push(
-      `a student's best upload counts, so upload ${uploadId(upload)} needs no action unless it's the wrong file`,
-    )
-  if (!upload.isOverwritten || !mayBeResubmitted(upload))
-    reasons.push(`to correct or confirm its time, grade again with ${setTimeOption(upload)}`)
-  return [{ student, lab: grade.lab, grade, reasons, isQuestion: false, mayBeTooHigh: true }]
-}
-
-/** A resubmission can't be earlier than the upload that it replaced. File dates are too unreliable to show that. */
 function mayBeResubmitted(upload: LabSubmission): boolean {
   const { shownTime = unknownTime } = upload
-  return !hasGivenTime(upload) || !isGiven(shownTime) || shownTime.at >= upload.firstSubmitted.at
+  if (!hasGivenTime(upload) || !isGiven(shownTime)) return true
+  return shownTime.at > upload.firstSubmitted.at || (shownTime.at === upload.firstSubmitted.at && isTyped(shownTime))
 }
 
 /** An upload counts as overwritten even if only a file beside its code has changed, such as another lab's. */

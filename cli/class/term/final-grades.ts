@@ -1,158 +1,163 @@
-import { reviewAnswers } from '../exam/doubtful-answers.ts'
+import { askAboutAnswers } from '../exam/doubtful-answers.ts'
 import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
-import type { Review } from '../grades/reviews.ts'
-import type { GradeRow, LabGrade, ManualGrade } from '../grades/student-grade.ts'
-import type { StudentHistory } from '../history/history.ts'
+import type { GradeRow, LabGrade } from '../grades/student-grade.ts'
+import type { ExportedGrades } from '../history/history.ts'
+import { renameQuestions } from '../history/rename-questions.ts'
 import { listUploadRows, type UploadRow } from '../history/upload-rows.ts'
-import type { PlatformExport } from '../outputs/platform-export.ts'
-import { scoredAssignments, type Assignment, type StoredTerm } from './assignment.ts'
-import { compareExtensions } from './disputed-extensions.ts'
-import { listDoubts } from './doubts.ts'
+import { withoutSettled } from '../messages/answers.ts'
+import { isQuestion, type Message } from '../messages/message.ts'
+import { importPath, makeImport, type ImportFile } from '../outputs/import-file.ts'
+import { PlatformExport, type ReplaceLabs } from '../outputs/platform-export.ts'
+import { termGradeName } from '../roster/named-columns.ts'
+import { labAssignments, scoredAssignments, type StoredTerm } from './assignment.ts'
+import { describeResults } from './describe-term.ts'
+import { askAboutExtensions } from './disputed-extensions.ts'
 import { compareWithFiles } from './files-alone.ts'
 import { withFindings } from './grade-differences.ts'
+import { findGroupMessages } from './group-messages.ts'
 import { codeReportFinder, combineGrades, gradeAssignments, type GradedAssignment } from './lab-grades.ts'
-import { gradeScored, withoutScores, type GradedScores } from './scored-grades.ts'
+import { describeOldWorksheets } from './old-worksheets.ts'
+import type { ScoredAssignment, ScoredOutcome } from './scored-assignment.ts'
+import { findScoredMessages, gradeScored, type GradedScores } from './scored-grades.ts'
 import type { SettleGrade } from './spend-late-days.ts'
-import type { AssignmentGrade, TermResults } from './term-results.ts'
-import {
-  groupReviews,
-  mergeReviews,
-  reviewAbsences,
-  reviewConflicts,
-  reviewDecreases,
-  reviewGroups,
-  reviewOverrides,
-  sayOnce,
-  trackTimeReviews,
-} from './term-reviews.ts'
+import type { TermResults } from './term-results.ts'
 import { weighGrades } from './weigh-grades.ts'
+import { findWithheld, withheldRemark, withholdLabs, withholdTerm, type WithheldGrades } from './withhold.ts'
 
-export interface FinalGrades {
+interface Grades {
   readonly assignments: readonly GradedAssignment[]
-  /** The exams and imported assignments that have grades. */
-  readonly scored: readonly GradedScores[]
-  /** The grades for all labs together, with the term's review list. */
+  /** The grades for all labs together. */
   readonly grades: ClassGrades
   readonly term: TermResults
   /** The scores that the next run compares its own with. */
   readonly rows: readonly GradeRow[]
-  /** By student ID. */
-  readonly timeReviews?: ReadonlyMap<string, StudentHistory['timeReviews']>
-  readonly uploadRows?: readonly UploadRow[]
 }
 
-/** Computes every grade that the outputs show, and lists those that the instructor should review. */
-export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], platform: PlatformExport): FinalGrades {
-  const final = exportGrades(stored, report, platform, gradeAndCompare)
-  const automatic = gradeTerm({ ...stored, manualGrades: [] }, report)
-  const previous = new Map(stored.history.students)
-  const reviews = [
-    ...final.grades.reviews,
-    ...final.rows.flatMap((row, i) => [
-      ...reviewDecreases(row, previous.get(row.student.id), final.term),
-      ...reviewOverrides(row, automatic.rows[i]!),
-      ...reviewAbsences(row, stored.assignments),
-      ...reviewConflicts(row, scoredAssignments(stored)),
-    ]),
-    ...final.assignments.flatMap(reviewGroups),
-  ]
-  const unexcused = reviews.filter((each) => !stored.assignments.some((assignment) => excuses(assignment, each)))
-  const byDoubt = Map.groupBy(unexcused, (each) => each.shared?.key ?? each)
-  const relevant = [
-    ...[...byDoubt.values()].flatMap((all) => sayOnce(all, all[0]!.shared?.hasOwnFix ? final.rows.length / 2 : 0)),
-    ...reviewAnswers(final.rows, scoredAssignments(stored)),
-  ]
-  const timeReviews = new Map(
-    final.grades.all.map((row) => [row.student.id, trackTimeReviews(row, relevant, previous.get(row.student.id))]),
+export interface FinalGrades extends Grades {
+  /** The exams and imported assignments that have grades. */
+  readonly scored: readonly GradedScores[]
+  /** The open questions, and the notes. */
+  readonly messages: readonly Message[]
+  readonly imports: readonly ImportFile[]
+  /** What we've written for the platform, including those imports, by student ID. */
+  readonly exported: ReadonlyMap<string, readonly ExportedGrades[]>
+  readonly uploadRows: readonly UploadRow[]
+}
+
+/**
+ * Computes every grade, finds the questions about them, and withholds those in doubt. Only then does it make the files to
+ * import, so that none of them can have such a grade.
+ */
+export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], replaceLabs?: ReplaceLabs): FinalGrades {
+  const platform = new PlatformExport(stored, replaceLabs)
+  // An edit to an exam or an imported grade can change the best use of late days, so those come first.
+  const edited = withOutcomes(stored, (assignment) =>
+    platform.addScores({ assignment, grades: gradeScored(assignment, stored) }),
   )
-  const isListed = ({ student, timeKey }: Review): boolean =>
-    !timeKey || timeReviews.get(student.id)?.[timeKey] === true
-  const byGrade = groupReviews(relevant)
-  const listed = byGrade.filter((all) => all.some(isListed)).map(mergeReviews)
-  const earlierReviews = byGrade.filter((all) => !all.some(isListed)).map(mergeReviews)
+  const full = gradeLabs(edited, report, platform)
+  const found = [
+    ...(stored.settings.messages ?? []),
+    ...renameQuestions(stored),
+    ...full.grades.messages,
+    ...full.assignments.flatMap((each) => [...askAboutExtensions(each), ...findGroupMessages(stored, each)]),
+    ...findScoredMessages(edited),
+    ...askAboutAnswers(scoredAssignments(stored), full.rows),
+    ...platform.messages.splice(0),
+  ]
+  const aboutGrades = withoutSettled(found, stored, full.rows)
+  const outdated = describeOldWorksheets(stored)
+  const hasImport = full.term.hasTermGrade && outdated === undefined
+  const edits = hasImport ? platform.addTerm(withholdTerm(full.term, findWithheld(aboutGrades, full.term))) : undefined
+  const open = [...aboutGrades, ...withoutSettled(platform.messages, stored, full.rows)]
+
+  const withheld = findWithheld(open, full.term)
+  const { final, scored } = withhold(edited, full, withheld)
+  const { exported } = platform
+  const isWithheld = (student: string, grade: string): boolean => withheld.get(student)?.has(grade) === true
+  const imports = platform.sheets.map((read) =>
+    makeImport(read, { exported, isWithheld, zone: stored.settings.timeZone }),
+  )
+  if (outdated !== undefined) imports.push(withoutImport(stored, outdated))
+  const results = open.some(isQuestion) ? [] : describeResults(final.term, stored.settings.asOf)
+  const messages = [...open, ...imports.flatMap(({ notes }) => notes), ...results]
   const reportOn = codeReportFinder(stored, report)
-  const uploadRows = final.assignments.flatMap((each) => listUploadRows(stored, each, reportOn))
-  const doubts = listDoubts(stored, final.assignments)
-  const grades = { ...final.grades, reviews: listed, earlierReviews, doubts, platformDoubts: platform.doubts }
-  return { ...final, timeReviews, uploadRows, grades }
-}
-
-/** Like {@link gradeAssignments}, but also says which grades another reading of the instructor's files would change. */
-function gradeAndCompare(term: StoredTerm, report: GradeInputs['report'], settle?: SettleGrade): GradedAssignment[] {
-  const graded = gradeAssignments(term, report, settle)
-  const findings = [
-    ...compareWithFiles(term, graded, report, settle),
-    ...compareExtensions(term, graded, (other) => gradeAssignments(other, report, settle)),
-  ]
-  return graded.map((each) => withFindings(each, findings))
-}
-
-function gradeAllScored(term: StoredTerm): GradedScores[] {
-  return scoredAssignments(term)
-    .map((assignment) => ({ assignment, grades: gradeScored(assignment, term) }))
-    .filter(({ assignment, grades }) => assignment.scores !== null || grades.some(({ score }) => score !== null))
-}
-
-/** Exams and imported grades go to the platform first, because an edit there can change the best use of late days. */
-export function exportGrades(
-  term: StoredTerm,
-  report: GradeInputs['report'],
-  platform: PlatformExport,
-  gradeLabs = gradeAssignments,
-): FinalGrades {
-  const edited = new Map<Assignment, Assignment>(
-    gradeAllScored(term).map((each) => [
-      each.assignment,
-      { ...each.assignment, platformEdits: platform.addScores(each) },
-    ]),
-  )
-  const withEdits = { ...term, assignments: term.assignments.map((each) => edited.get(each) ?? each) }
-  const final = gradeTerm(withEdits, report, platform, gradeLabs)
-  if (final.term.hasTermGrade) platform.addTerm(term.settings.sheet, final.term, term.history.letterScales)
-  for (const assignment of final.term.hasTermGrade ? term.assignments : []) {
-    const { kind, name, labs } = assignment
-    if (kind === 'labs' ? assignment.settings.labs.length > 0 : edited.has(assignment) || assignment.mightBe) continue
-    const grades = final.rows.map(({ student }) => withoutScores(student, kind === 'labs' ? labs : [name]))
-    platform.addUngraded(kind === 'labs' ? assignment.settings.sheet : assignment.sheet, name, grades)
-  }
-  return { ...final, scored: gradeAllScored(withEdits) }
-}
-
-function excuses({ kind, name, labs, excused }: Assignment, { student, lab }: Review): boolean {
-  if (!excused?.includes(student.id)) return false
-  return kind === 'labs' ? labs.includes(lab) : name === lab
+  const uploadRows = full.assignments.flatMap((each) => listUploadRows(stored, each, reportOn))
+  const students = final.term.students.map((each) => ({ ...each, edited: edits?.get(each.student.id) }))
+  return { ...final, term: { ...final.term, students }, scored, messages, imports, exported, uploadRows }
 }
 
 /** The class's sheet for the platform takes the term grade. If there's none, it takes all the labs instead. */
-function gradeTerm(
-  stored: StoredTerm,
-  report: GradeInputs['report'],
-  platform?: PlatformExport,
-  gradeLabs = gradeAssignments,
-): Omit<FinalGrades, 'scored'> {
-  const settle: SettleGrade = ({ settings }, grade) => platform?.preview(settings.sheet, grade) ?? grade
-  const { hasTermGrade } = stored.settings
-  const assignments = gradeLabs(stored, report, settle).map(({ assignment, grades }) => {
-    const sheet = hasTermGrade ? assignment.settings.sheet : undefined
-    return { assignment, grades: platform?.add(sheet, grades, assignment.name, assignment.excused) ?? grades }
+function gradeLabs(term: StoredTerm, report: GradeInputs['report'], platform: PlatformExport): Grades {
+  const settle: SettleGrade = ({ settings }, grade) => platform.preview(settings.sheet, grade)
+  const { hasTermGrade, sheet } = term.settings
+  const graded = gradeAssignments(term, report, settle)
+  const findings = compareWithFiles(term, graded, report, settle)
+  const assignments = graded.map((each) => {
+    const { assignment, grades } = withFindings(each, findings)
+    return {
+      assignment,
+      grades: hasTermGrade ? platform.addLabs(assignment.settings.sheet, grades, assignment) : grades,
+    }
   })
-  const combined = combineGrades(stored, assignments)
-  const sharedSheet = hasTermGrade ? undefined : stored.settings.sheet
-  const grades = platform?.add(sharedSheet, combined) ?? combined
-  const term = weighGrades(stored, grades.all, assignments)
+  for (const each of labAssignments(term))
+    if (hasTermGrade && each.settings.labs.length === 0) platform.addUngraded(each)
+  const grades = platform.addLabs(hasTermGrade ? undefined : sheet, combineGrades(term, assignments))
+  return weigh(term, assignments, grades, new Map())
+}
+
+function withhold(term: StoredTerm, full: Grades, withheld: WithheldGrades): { final: Grades; scored: GradedScores[] } {
+  const reduced = withOutcomes(term, ({ name, outcomes = [] }) => {
+    const ids = [...withheld].flatMap(([id, grades]) => (grades.has(name) ? id : []))
+    return new Map([...outcomes, ...ids.map((id) => [id, { score: null, remarks: [withheldRemark] }] as const)])
+  })
+  const reduce = (grades: ClassGrades): ClassGrades => ({
+    ...grades,
+    all: grades.all.map((each) => withholdLabs(each, withheld)),
+  })
+  const assignments = full.assignments.map(({ assignment, grades }) => ({ assignment, grades: reduce(grades) }))
+  const scored = scoredAssignments(reduced)
+    .map((assignment) => ({ assignment, grades: gradeScored(assignment, reduced) }))
+    .filter(({ assignment, grades }) => assignment.scores !== null || grades.some(({ score }) => score !== null))
+  return { final: withheld.size === 0 ? full : weigh(reduced, assignments, reduce(full.grades), withheld), scored }
+}
+
+function weigh(
+  stored: StoredTerm,
+  assignments: readonly GradedAssignment[],
+  grades: ClassGrades,
+  withheld: WithheldGrades,
+): Grades {
+  const term = withholdTerm(weighGrades(stored, grades.all, assignments), withheld)
+  const manualGrades = Map.groupBy(stored.manualGrades, ({ student }) => student)
   const rows = grades.all.map(({ student, score, parts }, i): GradeRow => {
     const { grade, assignments: own } = term.students[i]!
-    const manualGrades = stored.manualGrades.filter((manual) => manual.student === student.id)
-    const scored = own
-      .filter((_, column) => term.assignments[column]!.kind !== 'labs')
-      .map((each) => toLabGrade(each, manualGrades))
-    return { student, score: term.hasTermGrade ? grade : score, parts: [...parts, ...scored] }
+    const isWithheld = (name: string): boolean => withheld.get(student.id)?.has(name) === true
+    // This lets the questions and the history treat an exam or an imported grade like a lab.
+    const scored = scoredAssignments(stored).map(({ name: lab, outcomes }): LabGrade => {
+      const { score: points, max } = own.find(({ name }) => name === lab)!
+      const byHand = manualGrades.get(student.id)?.find((each) => each.lab === lab)
+      const source = isWithheld(lab)
+        ? { isWithheld: true as const }
+        : outcomes?.has(student.id) && { isFromPlatform: true as const }
+      return { lab, points, score: points, max, isGraded: points !== null, byHand, ...source }
+    })
+    const total = term.hasTermGrade ? grade : score
+    const isTotalWithheld = term.hasTermGrade ? isWithheld(termGradeName) : parts.some((part) => part.isWithheld)
+    return { student, score: total, parts: [...parts, ...scored], isWithheld: isTotalWithheld }
   })
   return { assignments, grades, term, rows }
 }
 
-/** Lets the review list and the history treat an exam or an imported grade like a lab. */
-function toLabGrade({ name, score, max }: AssignmentGrade, manualGrades: readonly ManualGrade[]): LabGrade {
-  const byHand = manualGrades.find(({ lab }) => lab === name)
-  return { lab: name, points: score, score, max, isGraded: score !== null, byHand }
+function withOutcomes(
+  term: StoredTerm,
+  find: (assignment: ScoredAssignment) => ReadonlyMap<string, ScoredOutcome>,
+): StoredTerm {
+  const assignments = term.assignments.map((each) => (each.kind === 'labs' ? each : { ...each, outcomes: find(each) }))
+  return { ...term, assignments }
+}
+
+function withoutImport({ settings }: StoredTerm, reason: string): ImportFile {
+  const file = { sheet: settings.sheet!, directory: undefined, title: 'Term grade' }
+  const path = importPath({ ...file, stem: 'gradebook', rows: [] })
+  return { ...file, path, text: undefined, changes: 0, mayBeSkipped: false, blocked: [reason], notes: [] }
 }

@@ -53,8 +53,6 @@ export function describeTimes(earlier: number, later: number, zone = 'UTC'): [st
 }
 
 /** Follows a time that is only a file's date, so that it doesn't pass for the time of a submission. */
-export const fileDateMark = ' (a file date)'
-
 export function markFileDate(time: SubmissionTime | undefined): string {
-  return time?.from === 'files' ? fileDateMark : ''
+  return time?.from === 'files' ? ' (a file date)' : ''
 }

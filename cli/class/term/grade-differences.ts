@@ -1,8 +1,8 @@
 /** Compares the grades with those that other inputs would give. */
 import { formatCount, formatNumber } from '../../shared/format.ts'
 import { countedWork, type CountedWork } from '../grades/counted-work.ts'
-import type { Review } from '../grades/reviews.ts'
 import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
+import type { Message } from '../messages/message.ts'
 import type { Student } from '../roster/student.ts'
 import type { LabAssignment } from './assignment.ts'
 import type { GradedAssignment } from './lab-grades.ts'
@@ -18,8 +18,6 @@ export interface Difference {
   readonly student: Student
   readonly actual: Outcome
   readonly other: Outcome
-  /** If late days would move to or from this lab, the other grades that would change with their late days. */
-  readonly sideEffects?: readonly LabGrade[]
 }
 
 export interface Finding {
@@ -27,9 +25,9 @@ export interface Finding {
   readonly lab: string
   /** For the student, without a final period. */
   readonly remark?: string
-  readonly review?: Review
-  /** What to list instead while one of the student's uploads is untimed. Default: `review`. */
-  readonly whileUntimed?: readonly Review[]
+  readonly message?: Message
+  /** Set if an untimed upload would explain the difference. */
+  readonly mayBeTooLow?: boolean
 }
 
 /** Returns the labs whose score differs, or whose late days do, if that changes another score. */
@@ -50,25 +48,18 @@ export function findDifferences(actual: readonly GradedAssignment[], other: read
     )
   })
   const automatic = pairs.filter(({ actual: { grade } }) => grade.score !== null && grade.byHand === undefined)
-  const moved = automatic.filter((pair) => changesScore(pair) && movesLateDays(pair))
-  return automatic.flatMap((pair) => {
-    const linked = movesLateDays(pair)
-      ? moved.filter((each) => each !== pair && each.student.id === pair.student.id)
-      : []
-    return changesScore(pair) || linked.length > 0
-      ? { ...pair, sideEffects: linked.map((each) => each.other.grade) }
-      : []
-  })
+  const moved = new Set(
+    automatic.filter((pair) => changesScore(pair) && movesLateDays(pair)).map(({ student }) => student.id),
+  )
+  return automatic.filter((pair) => changesScore(pair) || (movesLateDays(pair) && moved.has(pair.student.id)))
 }
 
 /** Returns text such as "65 points instead of 100". */
 export function describeScores(difference: Difference): string {
-  const { actual, other, sideEffects = [] } = difference
-  const own = changesScore(difference)
-    ? `${describeScore(other.grade)} instead of ${formatNumber(actual.grade.score!)}`
-    : `the same ${describeScore(other.grade)}`
-  const others = sideEffects.map((grade) => `${describeScore(grade)} in ${grade.lab}`)
-  return others.length === 0 ? own : `${own}, and after moving late days, ${others.join(', ')}`
+  const { actual, other } = difference
+  if (!changesScore(difference))
+    return `the same ${describeScore(other.grade)}, but move late days that change another score`
+  return `${describeScore(other.grade)} instead of ${formatNumber(actual.grade.score!)}`
 }
 
 /** Work that has no report, because it's over a limit, earns nothing. */
@@ -83,17 +74,22 @@ export function withFindings({ assignment, grades }: GradedAssignment, findings:
     const added = byStudent.get(grade.student.id)?.flatMap(({ lab, remark }) => (remark ? `${lab}: ${remark}` : []))
     return { ...grade, remarks: [...grade.remarks, ...(added ?? [])] }
   })
-  const isRepeated = ({ student, uploadIds = [] }: Review): boolean =>
-    uploadIds.some((id) => byStudent.get(student.id)?.some(({ review }) => review?.uploadIds?.includes(id)))
-  const found = own.flatMap(({ student, lab, review, whileUntimed }) => {
-    const isUntimed = grades.reviews.some(
-      (each) => each.needsTime && each.student.id === student.id && each.lab === lab,
-    )
-    if (isUntimed && whileUntimed !== undefined) return whileUntimed
-    return review === undefined ? [] : [review]
+  const asked = Map.groupBy(grades.messages, ({ student }) => student?.id)
+  const found = own.flatMap(({ student, lab, message, mayBeTooLow }) => {
+    if (message === undefined) return []
+    const questions = asked.get(student.id)?.map(({ question, skipped }) => question ?? skipped)
+    const isUntimed = questions?.some((each) => each?.kind === 'untimed' && each.grades.includes(lab))
+    // The upload that counts may be an honest student's only on-time work, so we don't offer to withdraw it.
+    if (isUntimed) return mayBeTooLow ? [] : { ...message, subject: assignment.name, withdraw: undefined }
+    return { ...message, subject: assignment.name }
   })
-  const reviews = [...grades.reviews.filter((each) => !isRepeated(each)), ...found]
-  return { assignment, grades: { ...grades, all, reviews } }
+  const isRepeated = ({ student, question }: Message): boolean =>
+    question?.kind === 'stale' &&
+    found.some((each) => each.student!.id === student!.id && each.question?.grades[0] === question.grades[0])
+  return {
+    assignment,
+    grades: { ...grades, all, messages: [...grades.messages.filter((each) => !isRepeated(each)), ...found] },
+  }
 }
 
 function changesScore({ actual, other }: Difference): boolean {

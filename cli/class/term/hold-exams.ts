@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import type { Context } from '../../shared/context.ts'
-import { exitCodes } from '../../shared/failure.ts'
 import { printableSheets } from '../exam/exam-files.ts'
 import { examPaths } from '../exam/exam-paths.ts'
 import { FrozenSheets } from '../exam/frozen-sheets.ts'
@@ -8,27 +7,25 @@ import { findAnswered, gradeExam, toScores } from '../exam/grade-exam.ts'
 import type { Candidate } from '../exam/make-sheet.ts'
 import { prepareExam } from '../exam/prepare-exam.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
-import { warnAboutAbsences } from '../exam/release-exams.ts'
+import { noteAbsences } from '../exam/release-exams.ts'
 import { findBetterSheets } from '../exam/wrong-sheets.ts'
 import type { ClassState } from '../history/state.ts'
+import { ask, note, withSubject, type Message } from '../messages/message.ts'
 import type { GradingPlan } from '../plan-grading.ts'
-import { listStudents } from '../roster/student.ts'
+import { listStudents, type Student } from '../roster/student.ts'
 import { labAssignments, scoredAssignments, type Assignment, type StoredTerm } from './assignment.ts'
 import { gradeLabs } from './lab-grades.ts'
 import type { ScoredAssignment } from './scored-assignment.ts'
 
-/**
- * Makes the missing sheets for each exam whose labs have been graded, and stores the scores of each exam that has
- * answers. Returns lines for the instructor, and sets the exit code to 1 if they have to correct an exam or its answers.
- */
+/** Makes the missing sheets for each exam whose labs have been graded, and stores the scores of each one that has answers. */
 export async function holdExams(
   context: Context,
   plan: GradingPlan,
   state: ClassState,
   signal: AbortSignal,
-): Promise<string[]> {
+): Promise<void> {
   const { term, out, key, jobs } = plan
-  const notes: string[] = []
+  const messages: Message[] = []
   const graded = new Map<Assignment, Assignment>()
   for (const exam of term.assignments) {
     if (exam.kind !== 'exam' || exam.mightBe !== undefined) continue
@@ -37,26 +34,26 @@ export async function holdExams(
     const awaited = findAwaited(exam, term)
     // A sheet never changes, so it must not be made before the student's code is in.
     if (awaited.length > 0 && exam.scores === null) {
-      notes.push(`${name}: Waiting for ${awaited.join(', ')} before making the sheets.`)
+      messages.push(note(`Waiting for ${awaited.join(', ')} before making the sheets.`, { subject: name }))
       continue
     }
     const candidates = findCandidates(exam, term, state)
-    await prepareExam(context, { out, name, sheets, candidates, key, jobs, signal, answers })
-    if (signal.aborted) return notes
-    const { notes: own, problems, ...outcome } = scoreExam(exam, plan, answers)
+    const notes = await prepareExam(context, { out, name, sheets, candidates, key, jobs, signal, answers })
+    if (signal.aborted) return
+    const { messages: own, ...outcome } = scoreExam(exam, plan, answers)
     const scored = { ...exam, ...outcome }
     graded.set(exam, scored)
-    notes.push(...own, ...problems, ...warnAboutAbsences(scored, listStudents(term.settings), term.manualGrades))
-    if (problems.length > 0) process.exitCode ??= exitCodes.checksFailed
+    messages.push(
+      ...withSubject(name, [...notes, ...own, ...noteAbsences(scored, listStudents(term.settings), term.manualGrades)]),
+    )
   }
-  if (graded.size > 0) state.store({ ...term, assignments: term.assignments.map((each) => graded.get(each) ?? each) })
-  return notes
+  if (graded.size + messages.length === 0) return
+  const settings = { ...term.settings, messages: [...(term.settings.messages ?? []), ...messages] }
+  state.storeRecords({ ...term, settings, assignments: term.assignments.map((each) => graded.get(each) ?? each) })
 }
 
 interface ExamOutcome extends Pick<ScoredAssignment, 'scores' | 'conflicts'> {
-  readonly notes: readonly string[]
-  /** Lines about what the instructor has to correct. */
-  readonly problems: readonly string[]
+  readonly messages: readonly Message[]
 }
 
 function scoreExam(
@@ -67,39 +64,49 @@ function scoreExam(
   const { name, labs, sheets, max } = exam
   const location = { out, name, sheets }
   const students = listStudents(term.settings)
-  const refuse = (...problems: string[]): ExamOutcome => ({ scores: null, notes: [], problems })
+  const askAbout = (affected: readonly Student[], text: string, fix: string): Message[] => {
+    const topic = { kind: 'exam', text, fix }
+    return [
+      ask(topic, { facts: name }),
+      ...affected.map((student) => ask(topic, { student, grades: [name], facts: name })),
+    ]
+  }
   for (const source of answers) {
     const betterSheets = findBetterSheets(location, students, source)
     if (betterSheets === undefined) continue
     const { directory } = new FrozenSheets({ ...location, sheets: betterSheets })
     const owner = scoredAssignments(term).find((each) => each.sheets === betterSheets)?.name ?? betterSheets
-    return refuse(
-      `${name}: The answers in ${source.file} fit the sheets in ${directory} rather than this exam's, so they weren't graded.`,
+    const text = `The answers in ${source.file} fit the sheets in ${directory} rather than this exam's, so they weren't graded.`
+    const fix =
       `If those are its sheets, add "formerly: ${owner}" to it in the class file. ` +
-        `Otherwise, correct the path of its answers, or add each printed sheet's code in a "sheet" column.`,
-    )
+      `Otherwise, correct the path of its answers, or add each printed sheet's code in a "sheet" column.`
+    return { scores: null, messages: askAbout(students, text, fix) }
   }
   const results = gradeExam(location, students, answers)
   const hasSheets = printableSheets(location, students).length > 0
   if (results.problems.length === 0 && findAnswered(students, answers).size === 0) {
-    const note = `${name}: To print the sheets, open ${join(out, examPaths(name).sheets)}`
-    if (hasSheets) return { scores: null, notes: [note], problems: [] }
-    return refuse(
-      `${name}: Couldn't make any sheets for ${labs.join(', ')}, so the exam wasn't graded. Labs 01 to 08 work best on paper.`,
-    )
+    if (hasSheets)
+      return { scores: null, messages: [note(`To print the sheets, open ${join(out, examPaths(name).sheets)}`)] }
+    const text = `Couldn't make any sheets for ${labs.join(', ')}, so the exam wasn't graded.`
+    return { scores: null, messages: askAbout([], text, 'Choose other labs. Labs 01 to 08 work best on paper.') }
   }
   if (!hasSheets) {
     const files = answers.map(({ file }) => file).join(' or ')
-    return refuse(
-      `${name}: ${files} already has answers, but there are no sheets in ${new FrozenSheets(location).directory} to grade them against.`,
-      'Restore that directory, or add each printed sheet\'s code in a "sheet" column. If the exam is still to come, remove the answers.',
-    )
+    const text = `${files} already has answers, but there are no sheets in ${new FrozenSheets(location).directory} to grade them against.`
+    const fix =
+      'Restore that directory, or add each printed sheet\'s code in a "sheet" column. If the exam is still to come, remove the answers.'
+    return { scores: null, messages: askAbout(students, text, fix) }
   }
+  const absent = students.filter(({ id }) => results.absent.includes(id))
   return {
     scores: toScores(results, max),
     conflicts: results.problems.flatMap(({ student, message }) => (student === undefined ? [] : { student, message })),
-    notes: results.notes,
-    problems: [...new Set(results.problems.map(({ message }) => message))],
+    messages: [
+      ...results.messages,
+      ...results.problems.flatMap(({ student, message }) =>
+        student === undefined ? askAbout(absent, message, 'Correct the row, and grade again.') : [],
+      ),
+    ],
   }
 }
 

@@ -6,6 +6,7 @@ import { computeGrades, type ClassGrades, type GradeInputs } from '../grades/com
 import { listUnidentified } from '../grades/pending-grades.ts'
 import { meanPenalty, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
+import { withSubject } from '../messages/message.ts'
 import { listStudents, type Student } from '../roster/student.ts'
 import { codeKey, uploadName, workKey, type LabSubmission } from '../submissions/lab-submission.ts'
 import { activeAssignments, type AssignmentSettings, type LabAssignment, type StoredTerm } from './assignment.ts'
@@ -72,8 +73,7 @@ export function gradeAssignments(
   const findLateDays = rules.freeDays === 0 ? undefined : spendLateDays(term, { rules, inputs, settle })
   return [...inputs].map(([assignment, own]) => {
     const grades = computeGrades(own, (student) => findLateDays?.(assignment, student))
-    const isSettled = assignment.settings.anyway === true && term.settings.anyway !== true
-    return { assignment, grades: isSettled ? withoutQuestions(grades) : grades }
+    return { assignment, grades: { ...grades, messages: withSubject(assignment.name, grades.messages) } }
   })
 }
 
@@ -94,7 +94,6 @@ function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAss
     report,
     manualGrades: term.manualGrades,
     unidentified: findUnidentified(term),
-    exports: new Map(term.history.students),
     findMaxPoints: (lab: string): number => maxima.get(lab) ?? 0,
   }
   return new Map(
@@ -104,11 +103,6 @@ function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAss
       return [assignment, { ...shared, settings, labSubmissions, excused: assignment.excused }]
     }),
   )
-}
-
-/** The instructor has skipped this assignment's questions, but still wants to be asked about the others. */
-function withoutQuestions(grades: ClassGrades): ClassGrades {
-  return { ...grades, unmatched: [], reviews: grades.reviews.map((review) => ({ ...review, isQuestion: false })) }
 }
 
 /** Adds up the lab assignments, with the labs in course order. */
@@ -123,7 +117,7 @@ export function combineGrades({ settings }: StoredTerm, graded: readonly GradedA
   return {
     all: combined,
     unmatched: all.flatMap(({ unmatched }) => unmatched),
-    reviews: all.flatMap(({ reviews }) => reviews),
+    messages: all.flatMap(({ messages }) => messages),
   }
 }
 
@@ -144,8 +138,6 @@ function combineStudent(student: Student, grades: readonly StudentGrade[]): Stud
   const required = grades.filter((grade) => !grade.isExcused)
   const isExcused = grades.length > 0 && required.length === 0
   const counted = isExcused ? grades : required
-  const questioned = grades.filter((grade) => grade.question !== undefined)
-  const { question, unclearLabs, timeAdvice } = questioned[0] ?? {}
   return {
     student,
     submission: newest?.submission ?? null,
@@ -159,10 +151,6 @@ function combineStudent(student: Student, grades: readonly StudentGrade[]): Stud
     points: totalPoints(counted.map(({ points }) => points)),
     score: totalPoints(counted.map(({ score }) => score)),
     max: sum(counted.map(({ max }) => max)),
-    question,
-    unclearLabs,
-    questionedLabs: question === undefined ? undefined : questioned.flatMap(({ parts }) => parts.map(({ lab }) => lab)),
-    timeAdvice,
     isExcused: isExcused ? true : undefined,
     remarks: grades.flatMap(({ remarks }) => remarks),
   }

@@ -1,21 +1,23 @@
-import { fullLine } from '../../../shared/safe-text.ts'
-import { findSame, headersOf } from '../roster/import-sheet.ts'
+import { ask, type Message } from '../messages/message.ts'
+import { findSame, headersOf, idOf } from '../roster/import-sheet.ts'
 import { columnKey, letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import { isWorksheet } from '../roster/platform-sheets.ts'
-import { wordingFor } from '../spell-option.ts'
+import { readCell } from '../roster/read-cell.ts'
+import { listStudents } from '../roster/student.ts'
+import { spellingFor } from '../spell-option.ts'
 import type { StoredTerm } from './assignment.ts'
-import { hasNumbers, type Choice, type ColumnHistory } from './column-chooser.ts'
+import type { Choice, ColumnHistory } from './column-chooser.ts'
 
 /**
  * A column that our import creates has no ID until it's exported, so we can't follow a rename before that. While it's
- * missing, this remembers the columns that appear, and names those that have numbers.
+ * missing, this remembers the columns that appear, and asks about their numbers.
  */
 export function trackNewColumns(
   choices: readonly Choice[],
   { written, headers }: ColumnHistory,
   { settings }: StoredTerm,
   earlier: StoredTerm,
-): { newColumns?: string[]; remarks: string[] } {
+): { newColumns?: string[]; messages: Message[] } {
   const inGradebook = choices.filter(({ owner }) => !isWorksheet(owner.sheet))
   const sheets = [...new Set(inGradebook.map(({ owner }) => owner.sheet))]
   const exported = [...new Set(sheets.flatMap(headersOf))]
@@ -26,7 +28,7 @@ export function trackNewColumns(
     const isMissing = header === undefined && !question && ours !== undefined && !has(exported, ours)
     return isMissing && grade !== termGradeName && grade !== letterGradeName ? grade : []
   })
-  if (missing.length === 0) return { remarks: [] }
+  if (missing.length === 0) return { messages: [] }
   const taken = [
     ...inGradebook.flatMap(({ header }) => header ?? []),
     ...written.flatMap(({ column }) => findSame(exported, column)),
@@ -34,11 +36,18 @@ export function trackNewColumns(
   const newColumns = exported.filter(
     (header) => !has(taken, header) && (!has(headers, header) || has(earlier.settings.newColumns ?? [], header)),
   )
-  const filled = newColumns.filter((header) => sheets.some((sheet) => hasNumbers(sheet, header)))
-  const option = wordingFor(settings).spell('columns', { [columnKey(missing[0]!, settings.labs)]: '<its header>' })
-  const names = filled.map((header) => `"${fullLine(header)}"`).join(', ')
-  const remark =
-    `The roster lacks the column that the import creates for ${missing.join(', ')}, but has new ones with numbers: ${names}. ` +
-    `If you renamed it, your edits there only count once you add ${option} for the export that has it.`
-  return { newColumns, remarks: filled.length === 0 ? [] : [remark] }
+  const option = spellingFor(settings)('columns', { [columnKey(missing[0]!, settings.labs)]: '<its header>' })
+  const messages = newColumns.flatMap((header) => {
+    const sheet = sheets.find((each) => headersOf(each).includes(header))!
+    const column = sheet.marks.find(({ name }) => name === header)!
+    const topic = {
+      kind: 'new column',
+      text: `The roster lacks the column that the import creates for ${missing.join(', ')}, but has numbers in a new one, "${header}".`,
+      fix: `If you renamed it, add ${option} for the export that has it, and grade again.`,
+      keep: "If it's another assignment's",
+    }
+    const students = listStudents(settings).filter(({ id }) => readCell(sheet, column, id).meaning === 'number')
+    return students.map((student) => ask(topic, { student, grades: missing, facts: idOf(header) ?? header }))
+  })
+  return { newColumns, messages }
 }

@@ -50,8 +50,8 @@ export interface ScoredAssignment extends AssignmentBase {
   readonly sheet?: ImportSheet | undefined
   /** Whether students may see an exam's keys, and which of their answers were wrong. */
   readonly isReleased?: true | undefined
-  /** The grades that the instructor changed on the platform, by student ID. They come from `sheet`, and aren't stored. */
-  readonly platformEdits?: ReadonlyMap<string, ScoredOutcome>
+  /** What counts instead of the scores, by student ID: an entry on the platform, or nothing while it's in doubt. It isn't stored. */
+  readonly outcomes?: ReadonlyMap<string, ScoredOutcome>
 }
 
 export interface RowConflict {

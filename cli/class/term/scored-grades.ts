@@ -1,9 +1,10 @@
 /** Puts exams, imported grades, and the term's grade in the form of a lab's grade, so that they share its outputs. */
 import { roundScore } from '../grades/points.ts'
-import type { StudentGrade } from '../grades/student-grade.ts'
+import { hasLostScale, type StudentGrade } from '../grades/student-grade.ts'
+import { ask, note, type Case, type Message, type Topic } from '../messages/message.ts'
 import { termGradeName } from '../roster/named-columns.ts'
 import { listStudents, type Student } from '../roster/student.ts'
-import type { StoredTerm } from './assignment.ts'
+import { scoredAssignments, type StoredTerm } from './assignment.ts'
 import type { ScoredAssignment, ScoredOutcome } from './scored-assignment.ts'
 import { scoredOutcome } from './scored-outcome.ts'
 import type { TermResults } from './term-results.ts'
@@ -20,6 +21,21 @@ interface SingleScore extends ScoredOutcome {
   readonly isAbsent?: boolean
 }
 
+const conflictTopic: Topic = {
+  kind: 'conflicting rows',
+  text: "Peerlab can't use these rows.",
+  fix: 'Correct them, and grade again.',
+}
+
+const scaleTopic: Topic = {
+  kind: 'lost scale',
+  text: "A manual grade is above the assignment's maximum, so it doesn't count.",
+  fix: 'Set it again.',
+  ignores: 'earlier decisions',
+}
+
+const absenceNote = 'These students get 0, because the exam has no answers from them:'
+
 /** Returns every student's grade, in the order of the roster. */
 export function gradeScored(assignment: ScoredAssignment, { settings, manualGrades }: StoredTerm): StudentGrade[] {
   const { name, max, excused = [] } = assignment
@@ -28,23 +44,40 @@ export function gradeScored(assignment: ScoredAssignment, { settings, manualGrad
       ? { score: null, remarks: ['excused'] }
       : scoredOutcome(assignment, student, manualGrades)
     const isManual = manualGrades.some((manual) => manual.student === student.id && manual.lab === name)
-    const isAbsent = !isManual && assignment.scores?.some((each) => each.student === student.id && each.isAbsent)
+    const isAbsent =
+      !isManual &&
+      !assignment.outcomes?.has(student.id) &&
+      assignment.scores?.some((each) => each.student === student.id && each.isAbsent)
     return toStudentGrade(student, { ...outcome, name, max, isAbsent: isAbsent === true })
   })
 }
 
-/** Returns an empty grade for each of the labs, or for the exam or imported grade, that an assignment is waiting for. */
-export function withoutScores(student: Student, names: readonly string[]): StudentGrade {
-  const grades = names.map((name) => toStudentGrade(student, { name, score: null, max: 0, remarks: [] }))
-  return { ...grades[0]!, parts: grades.flatMap(({ parts }) => parts) }
+/** Asks about the rows and manual grades that leave a student without a score, and notes who missed an exam. */
+export function findScoredMessages(term: StoredTerm): Message[] {
+  const students = new Map(listStudents(term.settings).map((student) => [student.id, student]))
+  return scoredAssignments(term).flatMap(({ name, conflicts = [], scores, outcomes, excused = [] }) => {
+    const about = (id: string): Case => ({ subject: name, student: students.get(id), grades: [name], facts: id })
+    const manual = term.manualGrades.filter(({ lab }) => lab === name)
+    const isSettled = (id: string): boolean =>
+      outcomes?.has(id) || excused.includes(id) || manual.some(({ student }) => student === id)
+    const absent = scores?.filter(({ student, isAbsent }) => isAbsent && !isSettled(student)) ?? []
+    return [
+      ...conflicts.map(({ student, message }) => ask(conflictTopic, { ...about(student), details: [message] })),
+      ...manual
+        .filter(hasLostScale)
+        .map(({ student, points, outOf }) =>
+          ask(scaleTopic, { ...about(student), details: [`${points} of ${outOf}`] }),
+        ),
+      ...absent.map(({ student }) => note(absenceNote, { subject: name, student: students.get(student) })),
+    ]
+  })
 }
 
-/** Returns every student's weighted grade out of 100, with their letter as its remark. */
+/** Returns every student's weighted grade out of 100. */
 export function gradeTermAsOne({ students }: TermResults): StudentGrade[] {
-  return students.map(({ student, grade, letter }) => {
-    const remarks = letter === null ? [] : [`letter grade ${letter}`]
-    return toStudentGrade(student, { name: termGradeName, score: grade, max: 100, remarks })
-  })
+  return students.map(({ student, grade }) =>
+    toStudentGrade(student, { name: termGradeName, score: grade, max: 100, remarks: [] }),
+  )
 }
 
 /** The only part keeps the unrounded score, so that scaling it to a platform's column rounds just once. */

@@ -7,11 +7,11 @@ import type { ScoredAssignment, ScoredOutcome } from './scored-assignment.ts'
 
 /** Returns a student's score in an exam or an imported assignment, after manual grades and edits on the platform. */
 export function scoredOutcome(
-  { name, max, scores, conflicts = [], platformEdits }: ScoredAssignment,
+  { name, max, scores, conflicts = [], outcomes }: ScoredAssignment,
   { id, mightBe }: Student,
   manualGrades: readonly ManualGrade[],
 ): ScoredOutcome {
-  const edit = platformEdits?.get(id)
+  const edit = outcomes?.get(id)
   if (edit !== undefined) return edit
   const manual = manualGrades.find(({ student, lab }) => student === id && lab === name)
   if (manual !== undefined) {

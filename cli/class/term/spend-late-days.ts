@@ -3,6 +3,7 @@ import { gradesByLateDays, type GradeInputs } from '../grades/compute-grades.ts'
 import type { LateDayUse } from '../grades/lateness.ts'
 import { toPercent, totalPoints } from '../grades/points.ts'
 import type { StudentGrade } from '../grades/student-grade.ts'
+import { withoutExcused } from '../history/platform-grades.ts'
 import type { Student } from '../roster/student.ts'
 import type { Assignment, LabAssignment, StoredTerm } from './assignment.ts'
 import { bestChoice, type Candidate, type Choice } from './best-choice.ts'
@@ -29,7 +30,7 @@ export function spendLateDays(term: StoredTerm, { rules, inputs, settle }: Spend
     if (assignment.kind !== 'labs')
       return [toPercent(scoredOutcome(assignment, student, term.manualGrades).score, assignment.max)]
     const grades = graders.get(assignment)?.(student.id) ?? []
-    return grades.map((grade) => toPercent(sumScores(settle(assignment, grade)), grade.max))
+    return grades.map((grade) => settle(assignment, grade)).map((grade) => toPercent(sumScores(grade), grade.max))
   }
   const plans = new Map<string, { readonly graded: readonly Candidate[]; readonly choice: Choice }>()
   for (const student of term.settings.roster ?? []) {
@@ -50,7 +51,7 @@ export function spendLateDays(term: StoredTerm, { rules, inputs, settle }: Spend
 }
 
 function sumScores({ parts }: StudentGrade): number | null {
-  return totalPoints(parts.map(({ score }) => score))
+  return totalPoints(withoutExcused(parts).map(({ score }) => score))
 }
 
 /**

@@ -35,6 +35,8 @@ export interface TermGrade {
   readonly grade: number | null
   /** The letter that `grade` earns. Null if there's no grade, or if the class has no letters. */
   readonly letter: string | null
+  /** The grade that the instructor has entered on the platform instead, with its letter. */
+  readonly edited?: Pick<TermGrade, 'grade' | 'letter'> | undefined
   /** The total weight of the assignments that `grade` includes. */
   readonly gradedWeight: number
   /** The sets in which an assignment is dropped. Each counts as one assignment in `grade`. */
@@ -88,8 +90,14 @@ export function listLateDays({ assignments }: TermGrade): string[] {
 }
 
 /** Returns a text such as `84.26% (B)`, or undefined if there's no grade. */
-export function formatTermGrade({ grade, letter }: TermGrade): string | undefined {
+export function formatTermGrade({
+  grade,
+  letter,
+  edited,
+}: Pick<TermGrade, 'grade' | 'letter' | 'edited'>): string | undefined {
   if (grade === null) return undefined
+  if (edited !== undefined)
+    return `${formatTermGrade(edited) ?? 'Excused'}, which the instructor changed from ${grade}%`
   return letter === null ? `${grade}%` : `${grade}% (${letter})`
 }
 

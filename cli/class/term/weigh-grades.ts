@@ -2,6 +2,7 @@ import { sum } from '@peerlab/engine/measures'
 import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
 import { roundToHundredths, toPercent, totalPoints } from '../grades/points.ts'
 import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
+import { withoutExcused } from '../history/platform-grades.ts'
 import { studentDeadline, type Student } from '../roster/student.ts'
 import { scoredAssignments, type Assignment, type LabAssignment, type StoredTerm } from './assignment.ts'
 import { bestChoice } from './best-choice.ts'
@@ -25,13 +26,13 @@ export function weighGrades(
   const shown = term.assignments.filter((assignment) => assignment.kind !== 'labs' || assignment.isOmitted !== true)
   const columns = shown.map((assignment) => {
     const labGrades = graded.find((each) => each.assignment === assignment)?.grades.all
-    const max = labGrades?.[0]?.max ?? findMax(assignment)
+    const max = labGrades?.[0] ? sum(labGrades[0].parts.map((part) => part.max)) : findMax(assignment)
     const grades = students.map(({ student, parts }, i): UnweighedGrade => {
       const outcome =
         assignment.kind === 'labs'
-          ? { ...labOutcome(assignment, student, labGrades?.[i], timeZone), score: sumLabs(parts, assignment) }
+          ? { ...labOutcome(assignment, student, labGrades?.[i], timeZone), ...sumLabs(parts, assignment) }
           : { ...untimed, ...scoredOutcome(assignment, student, term.manualGrades) }
-      return withStatus({ ...outcome, name: assignment.name, max }, assignment, student)
+      return withStatus({ max, ...outcome, name: assignment.name }, assignment, student)
     })
     return { summary: summarize(assignment, max), grades }
   })
@@ -82,9 +83,10 @@ function summarize(assignment: Assignment, max: number): AssignmentSummary {
   return { name, kind, labs: isGraded ? counted : labs, weight, due, isGraded }
 }
 
-function sumLabs(parts: readonly LabGrade[], { labs }: LabAssignment): number | null {
-  const own = parts.filter(({ lab }) => labs.includes(lab))
-  return own.length === 0 ? null : totalPoints(own.map(({ score }) => score))
+function sumLabs(parts: readonly LabGrade[], { labs }: LabAssignment): { score: number | null; max?: number } {
+  const own = withoutExcused(parts.filter(({ lab }) => labs.includes(lab)))
+  if (own.length === 0) return { score: null }
+  return { score: totalPoints(own.map(({ score }) => score)), max: sum(own.map(({ max }) => max)) }
 }
 
 function labOutcome(

@@ -47,12 +47,12 @@ function isBoilerplate({ name, folder }: CodeFile, files: readonly CodeFile[]): 
 
 function mayHoldCode(file: CodeFile, knownTexts: ReadonlySet<string | undefined>): boolean {
   // We only open the formats in which the answer can be no, because a submission may have thousands of other files.
-  if (!/\.(?:[cm]?[jt]s|json|rs|go|md|txt|bak|orig)$/i.test(file.name)) return true
+  if (!/\.(?:[cm]?[jt]s|json|rs|go|md|txt|html|bak|orig)$/i.test(file.name)) return true
   const text = textOf(file)
   if (text === undefined) return true
   if (text === '' || knownTexts.has(text)) return false
-  const hasCodeOrLink = /[{}]|:\/\//.test(text)
-  return hasCodeOrLink || !/\.(?:md|txt)$/i.test(file.name)
+  const hasCodeOrLink = /[{}]|:\/\/|<img/.test(text)
+  return hasCodeOrLink || !/\.(?:md|txt|html)$/i.test(file.name)
 }
 
 /** Returns undefined if the file is unreadable. */

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { existsSync, lstatSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { readText } from '../../../shared/read-text.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { removeAbandonedWrites, writeAtomically, type WriteOptions } from '../../../shared/write-atomically.ts'
@@ -74,7 +74,7 @@ export function applySync(dir: string, files: Files, history: FileHistory, plan:
 /** A killed update leaves a temporary file beside the one that it was writing, which the next update writes again. */
 function replaceFile(path: string, content: string | Uint8Array, options?: WriteOptions): void {
   writeAtomically(path, content, options)
-  removeAbandonedWrites(path)
+  removeAbandonedWrites(dirname(path), [basename(path)])
 }
 
 /**

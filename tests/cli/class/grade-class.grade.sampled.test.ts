@@ -64,8 +64,8 @@ describe('class grade', () => {
           rmSync(at('parts'), { recursive: true, force: true })
           let kept = 0
           for (const count of stops) {
-            const { output } = await grade('parts', { jobs: String(jobs) }, interruptedAfter(count))
-            if (kept > 0) expect(output).toContain(`Skipping ${kept} of 14 lab submissions`)
+            const { output, grader } = await grade('parts', { jobs: String(jobs) }, interruptedAfter(count))
+            expect(grader.graded.length).toBeLessThanOrEqual(14 - kept)
             kept = Number(/Interrupted with (\d+) of 14 lab submissions/.exec(output)?.[1] ?? 14)
             expect(existsSync(join(at('parts'), 'class.sqlite.lock'))).toBe(false)
           }

@@ -16,7 +16,7 @@ const files = { 'ann/gossip.ts': gossipWith('deliver'), 'bob/gossip.ts': gossipW
 /** Both students earn 10 points, and Ann is two days late. */
 async function gradeClass(options: OptionOverrides = {}): Promise<ClassRuns> {
   const runs = new ClassRuns(roster)
-  await runs.grade('in', files, { due: '2026-11-30', late: '10%/day', ...options })
+  await runs.grade('in', files, { due: '2026-11-30', late: '10%/day', timeZone: 'UTC', ...options })
   return runs
 }
 
@@ -99,6 +99,6 @@ it('continues a class from the first release with a manual grade and its late pe
     "--roster <file> --key <file>, which Peerlab can't restore",
   )
   expect((await runs.grade('in', files, { key: 'none' })).output).toContain(
-    'Reusing options from the previous run: --due 2026-11-30T17:00:00.000Z --late 10%/day --late-max 100%',
+    'as in --due none): --due 2026-11-30T17:00:00.000Z --late 10%/day --late-max 100%',
   )
 })

@@ -85,7 +85,7 @@ describe('class grade', () => {
     expect(await dry({})).toMatchObject({
       code: 1,
       err: '',
-      out: expect.stringContaining('class set bob 03-gossip') as string,
+      out: expect.stringContaining('bob: 03-gossip, in "bob": gossip.ts is missing (found notes.md)') as string,
     })
     expect((await dry({ anyway: true })).code).toBeUndefined()
     expect(existsSync(at('marks'))).toBe(false)
@@ -104,7 +104,7 @@ describe('class grade', () => {
   it('writes no reports for a shard, and explains how to merge', async () => {
     writeFileSync(at('key'), 'x'.repeat(16))
     const { out, err } = await grade(5, { shard: '1/2', key: at('key') })
-    expect(err).toMatch(/\nShard 1\/2 has [23] submissions\. Labs: 03-gossip\.\nWriting results to/)
+    expect(err).toMatch(/\nShard 1\/2 has [23] submissions\.\n$/)
     expect(out).toEqual(expect.stringContaining('class merge'))
     expect(filesOf(at('marks'))).toEqual({})
   })
@@ -193,10 +193,12 @@ describe('class regrade', () => {
   it('regrading prints the submissions whose status changed, and writes all submissions to a sorted CSV file', async () => {
     storeClass('marks', {}, { 'bob deliver': 'passed', cem: 'passed', ann: 'crashed', '=dan': 'failed' })
     const file = at('marks', 'regrade-03-gossip-deliver.csv')
-    expect((await regrade({})).out.replace(/^ +| +(?= )/gm, '').split('\n')).toEqual([
+    const lines = (await regrade({})).out.replace(/^ +| +(?= )/gm, '').split('\n')
+    expect(lines).toContain('Grades that changed: cem: 10 → 0')
+    expect(lines.slice(0, 5)).toEqual([
       '03-gossip/deliver: 1 of 4 submissions passed (previously 2).',
       ...['submission before after', 'ann crashed, 0 failed, 0', 'cem passed, 10 failed, 0'],
-      ...[`2 results changed. For the full list, see ${file}`, 'Grades that changed:', 'cem: 10 → 0', ''],
+      `2 results changed. For the full list, see ${file}`,
     ])
     expect(readFileSync(file, 'utf8').split('\r\n')).toEqual([
       'submission,before,points_before,after,points_after,difference',
@@ -267,8 +269,11 @@ describe('class merge', () => {
   it('the merged class is saved without a shard number, and --anyway still applies to its unmatched submissions', async () => {
     const settings = { shard: '1/2', roster: [studentOf('bob')], anyway: true }
     const { out, err, code } = await merge([storeClass('a', settings, { stranger: 'passed' })], at('marks'))
-    expect(out).toBe(`Merged 1 lab submission from 1 shard. To see the results, open ${at('marks', 'index.html')}\n`)
-    expect(err).toContain('"stranger" might belong to this student')
+    expect(out).toContain(
+      `Merged 1 lab submission from 1 shard. To see the results, open ${at('marks', 'index.html')}\n`,
+    )
+    expect(out).toMatch(/Not asking, because of "anyway": .*\n {2}"stranger": no student in the roster has this name/)
+    expect(err).toBe('')
     expect(code).toBeUndefined()
     expect(readStoredClass(at('marks')).settings).toMatchObject({
       ...settings,

@@ -75,7 +75,7 @@ describe('merging copies of a class', () => {
     expect(new FrozenSheets({ out: merged.out, name: 'exam' }).all()).toHaveLength(2)
     writeFiles(merged.path(''), { 'exam.csv': 'id,q1,q2,q3,q4,q5,q6\nann,A,A,A,A,A,A\nbob,B,B,B,A,A,A' })
     const { output } = await merged.gradeFile(`${classFile}\n  exam: { exam: [03-gossip], answers: exam.csv }`)
-    expect(output).toMatch(/Skipping (\d) of \1 /)
+    expect(output).toMatch(/^Nothing new to grade/m)
     expect(merged.byId('week')).toEqual({ ann: '50', bob: '70' })
     expect(merged.byId('exam')).toEqual({ ann: '100', bob: '50' })
   })

@@ -25,7 +25,8 @@ async function collect(files: string[] | Record<string, string>, roster?: string
   const term = buildTerm({ settings: settingsOf(download.settings), assignments })
   const graded = gradeAssignments(term, () => undefined)[0]!
   const downloads = [{ assignment: graded.assignment.name, download, label: '', locate: (error) => error }]
-  return { ...download, ...graded.assignment.settings, ...graded, ...checkDownloads({ downloads }, term, [graded]) }
+  const { messages, warning } = checkDownloads({ downloads }, term, [graded], 0)
+  return { ...download, ...graded.assignment.settings, ...graded, warning, summary: messages.map(({ text }) => text) }
 }
 
 it("a submission from a staff account is skipped with a notice, and a lab that no student worked on isn't graded", async () => {
@@ -39,7 +40,7 @@ it("a submission from a staff account is skipped with a notice, and a lab that n
   expect(all.unsure).toEqual([['x', []]])
   expect(all.returns).toEqual(all.submissions.map((name) => [name, `${name}/`]))
   expect(all.labSubmissions.map(({ lab }) => lab)).toEqual([gossip.id, gossip.id, gossip.id])
-  expect(all.summary.join('\n')).toMatch(/staff and test accounts: tom\.\n/)
+  expect(all.summary).toContain('Skipping submissions from staff and test accounts: tom.')
   expect(all).not.toHaveProperty('sheet')
 })
 
@@ -56,13 +57,13 @@ it('counts students rather than submissions, and counts each submission as one s
   const paths = ['1 ann/gossip.ts', '2 ann/gossip.ts', '1 ann/next.ts']
   const known = await collect(paths, 'id\nann')
   const unknown = await collect([...paths, 'a.ts'])
-  expect(known.summary[1]).toEqual(expect.stringContaining('03-gossip (1 student), next (1 student)'))
+  expect(known.summary[0]).toEqual(expect.stringContaining('03-gossip (1 student), next (1 student)'))
   expect(known.warning).toBeUndefined()
   expect(unknown.warning).toMatchObject({
     message: expect.stringContaining('work for next (1 student).') as string,
     fix: expect.stringContaining('--labs 03-gossip.') as string,
   })
-  expect(unknown.summary.slice(2)).toEqual(["Files that aren't part of any submission: a.ts."])
+  expect(unknown.summary.slice(1)).toEqual(["Files that aren't part of any submission: a.ts."])
   expect((await collect(['a/gossip.ts', 'b/next.ts'])).warning?.fix).toContain('--labs 03-gossip,next.')
   await expect(collect(['list.pdf'])).rejects.toThrow('No submissions found')
 })
@@ -110,7 +111,8 @@ it("doesn't grade the file that the roster chose for one lab as another that has
     'ann/download.ts': 'export class Downloader {}',
   }
   const { account } = await graded(files, 'id,submission\nann,ann/download.ts', { labs: '01-download,03-gossip' })
-  expect(account.split('\n').at(-1)).toBe(
-    'ann, 03-gossip: graded b/gossip.ts instead of a/gossip.ts, because no version does better on the public tests (25 points, against 10).',
+  expect(account.split('\n')).toContain(
+    'How Peerlab chose the files: ann, 03-gossip: graded b/gossip.ts instead of a/gossip.ts, ' +
+      'because no version does better on the public tests (25 points, against 10)',
   )
 })

@@ -5,6 +5,7 @@ import { readStoredClass } from '../../../cli/class/history/state.ts'
 import { contentHash } from '../../../cli/class/submissions/lab-submission.ts'
 import { sheetOf } from '../support/exam-sheets.ts'
 import { call } from '../support/peerlab.ts'
+import { answer } from '../support/platform-class.ts'
 import { UploadingClass } from '../support/uploading-class.ts'
 
 /** Ann's overwritten upload earns 20 points, and her late one 15. Bob has 10. */
@@ -81,14 +82,16 @@ it("names a later upload that it takes back if the next run can't read it again"
   `)
 })
 
-it("replaces a grade that was uploaded after the withdrawal, instead of taking it for the instructor's", async () => {
+it("asks about a grade that was uploaded after the withdrawal, instead of taking it for the instructor's", async () => {
   const canvas = (ann = ''): string =>
     `Student,ID,Section,Gossip (1)\nPoints Possible,,,100\nAnn,ann,A,${ann}\nBob,bob,A,\n`
   const runs = await classWithResubmission(canvas())
   const { stdout } = await runs.withdraw('ann', '--upload', runs.uploads['ann: deliver once'])
   runs.setRoster(canvas('15'))
   await runs.paste('restore', stdout)
-  await runs.gradeFile()
+  const result = await runs.gradeFile()
+  expect(result.output).toContain('a grade that Peerlab once gave')
+  await answer(runs, result, 'replace')
   expect(runs.weekScores).toEqual(['20', '10'])
 })
 

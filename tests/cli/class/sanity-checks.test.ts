@@ -1,19 +1,19 @@
 /** Tests the thresholds of the checks that stop `class grade` when most grades would be meaningless. */
 import { expect, it } from 'vitest'
-import { runSanityChecks } from '../../../cli/class/sanity-checks.ts'
+import { listSanityFailures } from '../../../cli/class/sanity-checks.ts'
 import { asFlag } from '../../../cli/class/spell-option.ts'
-import { labSubmissionOf, markOf, range, settingsOf, studentOf } from '../support/class-data.ts'
+import { labSubmissionOf, range, settingsOf, studentOf } from '../support/class-data.ts'
 
 /** Returns the warning's message, or undefined if every check passes. */
 function warningFor({ all = [], unmatched = [], ...overview }): string | undefined {
-  return runSanityChecks({
+  return listSanityFailures({
     ...settingsOf(),
     spell: asFlag,
     labSubmissions: [labSubmissionOf('ann')],
     grades: { all, unmatched },
     counted: { manifests: [], studentCounts: new Map(), unclear: [] },
     ...overview,
-  })?.message
+  })[0]?.message
 }
 
 it('warns if more than half of the submissions match nobody on the roster', () => {
@@ -55,16 +55,4 @@ it.each([
     ],
   })
   expect(warning).toEqual(example && expect.stringContaining(`such as "${example}"`))
-})
-
-it('warns if file dates give most of the students who submitted work a late penalty', () => {
-  const late = { share: 0.1, unit: 1, most: 1 }
-  const datedBy = (handedInFrom: string, ...delays: number[]) => [
-    ...delays.map((delay) => markOf('ann', { handedInFrom, late: delay })),
-    markOf('bob', { submission: null }),
-  ]
-  expect(warningFor({ late, all: datedBy('files', 1, 1, 0) })).toContain('2 of 3 students')
-  expect(warningFor({ late, all: datedBy('files', 1, 0) })).toBeUndefined()
-  expect(warningFor({ late, all: datedBy('roster', 1, 1) })).toBeUndefined()
-  expect(warningFor({ all: datedBy('files', 1, 1), lacksZone: true })).toBeUndefined()
 })

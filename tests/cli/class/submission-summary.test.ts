@@ -7,9 +7,9 @@ import type { ClassOverview } from '../../../cli/class/class-overview.ts'
 import type { StudentGrade } from '../../../cli/class/grades/student-grade.ts'
 import type { LabSubmission } from '../../../cli/class/submissions/lab-submission.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
-import { labSubmissionOf, markOf, range, studentOf, settingsOf } from '../support/class-data.ts'
+import { labSubmissionOf, markOf, studentOf, settingsOf } from '../support/class-data.ts'
 
-const gradesOf = (...all: StudentGrade[]): ClassOverview['grades'] => ({ all, unmatched: [], reviews: [] })
+const gradesOf = (...all: StudentGrade[]): ClassOverview['grades'] => ({ all, unmatched: [], messages: [] })
 const selectionOf = (counts: { [lab: string]: number }) => ({
   manifests: [],
   studentCounts: new Map(Object.entries(counts)),
@@ -29,37 +29,26 @@ const summary = (overview: Partial<ClassOverview>): string[] =>
       spell: asFlag,
       notRead: [],
       staffSubmissions: [],
-      remarks: [],
-      withoutZone: 0,
       lacksZone: false,
       ...overview,
     },
-  })
+  }).map(({ text, details = [] }) => [text, ...details].join(' '))
 
-/** Returns the lines after the two that every summary starts with. */
-const extraLines = (overview: Partial<ClassOverview>): string[] => summary(overview).slice(2)
+/** Returns the lines after the one that every summary starts with. */
+const extraLines = (overview: Partial<ClassOverview>): string[] => summary(overview).slice(1)
 
 it('counts each submission as a student if there is no roster', () => {
   expect(summary({})).toEqual([
-    "Found 1 submission. There's no roster, so each submission counts as one student.",
-    'Found work for 03-gossip (1 student).',
+    "Found 1 submission. There's no roster, so each submission counts as one student. Found work for 03-gossip (1 student).",
   ])
-})
-
-it('lists the submissions that match no student', () => {
-  const grades = { ...gradesOf(), unmatched: [{ name: 'x', candidates: [] }] }
-  expect(extraLines({ grades })).toEqual([expect.stringMatching(/match no student: x\.$/)])
 })
 
 it('mentions submission times only if there is a deadline', () => {
   const byFiles = (...late: number[]) =>
     gradesOf(markOf('bob', { late: 1 }), ...late.map((by) => markOf('ann', { handedInFrom: 'files', late: by })))
-  expect(extraLines({ grades: byFiles(1), withoutZone: 2 })).toEqual([])
+  expect(extraLines({ grades: byFiles(1) })).toEqual([])
   expect(extraLines({ grades: byFiles(), due: 0 })).toEqual([])
-  expect(extraLines({ grades: byFiles(0, 0, 1), due: 0 })).toEqual([
-    'Using file dates for 3 submission times (1 late).',
-  ])
-  expect(extraLines({ grades: byFiles(1, 1), due: 0 })).toEqual([expect.stringMatching(/ \(all late\)\.$/)])
+  expect(extraLines({ grades: byFiles(0, 0, 1), due: 0 })).toEqual(['Using file dates for 3 submission times.'])
 })
 
 it("the summary lists each submission problem once per lab, ignoring superseded submissions and labs that weren't submitted", () => {
@@ -78,14 +67,7 @@ it("the summary lists each submission problem once per lab, ignoring superseded 
       labSubmissions,
       grades: gradesOf(...['ann', 'bob', 'cem'].map((id) => markOf(id))),
     }),
-  ).toEqual(['03-gossip: nothing to grade from ann, bob: too large.', 'next: nothing to grade from ann: too large.'])
-})
-
-it('the submission summary shows at most eight remarks, and says how many more there are', () => {
-  const shown = (count: number) =>
-    extraLines({ labSubmissions: [labSubmissionOf('ann', { remarks: range(count).map(String) })] })
-  expect(shown(8)).toHaveLength(8)
-  expect(shown(10)).toEqual([...shown(8), 'See the reports for 2 more remarks.'])
+  ).toEqual(['ann, 03-gossip', 'bob, 03-gossip', 'ann, next'].map((each) => `Nothing to grade: ${each}: too large`))
 })
 
 it.each<

@@ -83,7 +83,7 @@ Participant 2,Bob Birch,"${status}","${due}",,100.00,"Wednesday, 2 December 2026
 
   it.each([
     ['text that the student typed', { text: granted }],
-    ['a status that only reports lateness', { status: 'Submitted - 1 day 18 hours late' }],
+    ['a status that only reports lateness', { status: 'Submitted - 1 day 23 hours late' }],
   ])("doesn't take %s for an extension", async (_, cells) => {
     expect(await bob(cells)).toBe(20)
   })

@@ -15,9 +15,18 @@ describe('class withdraw --upload', () => {
       That also takes back any later change, such as a manual grade, a corrected time, or a new upload.
 
       Deleted upload 5720a40f from "ann" for 03-gossip, submitted at 2026-11-09 10:00 UTC.
-      Grades that changed:
-        Ann Ash (ann): 35 → 20
       Updated the gradebooks, summary, and reports.
+      week: An earlier upload counts, as it does after a resubmission that earns less:
+        Ann Ash (ann): 03-gossip: today's files alone would give 15 points instead of 20
+          upload 58a7ee20 is stored as submitted at 2026-11-08 10:00 UTC, and other work has taken its place in today's files
+          if upload 58a7ee20 is the wrong file, withdraw it, which can lower the grade:
+            npx peerlab class withdraw ann 03-gossip --upload 58a7ee20 --out grades
+      week: 2 of 2 have a grade, with a mean of 17.5%.
+      Grades that changed: Ann Ash (ann): 35 → 20
+      Term grade: a mean of 17.5%.
+      Upload these files from grades, in this order:
+        week/reports.zip  Your platform, week: Upload as feedback
+        reports.zip       Send each student their own directory
       "
     `)
     expect(Object.keys(runs.uploads)).toEqual(['ann: deliver once', 'ann: deliver spread', 'bob: spread'])
@@ -49,8 +58,10 @@ describe('class withdraw --upload', () => {
     for (const tasks of ['deliver spread', 'once', 'deliver once'])
       await runs.download({ ann: [9, tasks], bob: [8, 'spread'] })
     await runs.withdraw('ann', '--upload', runs.uploads['ann: deliver spread'])
-    const { exitCode } = await runs.gradeFile()
-    expect([exitCode, runs.weekScores]).toEqual([1, ['10', '15']])
+    const { exitCode, output } = await runs.gradeFile()
+    expect([exitCode, runs.weekScores]).toEqual([1, ['', '15']])
+    await runs.paste('answer', output)
+    expect(runs.weekScores).toEqual(['10', '15'])
   })
 
   it("changes nothing for an ID that's unknown, empty, another student's, another lab's, or one of two", async () => {

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { unzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { mergeClasses } from '../../../cli/class/merge-classes.ts'
@@ -59,7 +59,7 @@ describe('the files to import', () => {
     writeFiles(runs.path(''), { 'talk.csv': worksheet(31), 'term.csv': worksheet(41) })
     await runs.gradeFile(`termRoster: term.csv\n${withLetters.replace('outOf', 'roster: talk.csv, outOf')}`)
     expect(runs.column('talk/gradebook-moodle.csv', 'Grade')).toEqual(['9'])
-    expect(runs.column('gradebook-moodle.csv', 'Feedback comments')).toEqual(['[Peerlab: letter grade A]'])
+    expect(runs.column('gradebook-moodle.csv', 'Grade')).toEqual(['9'])
     expect(Object.keys(unzip(runs, 'talk/reports.zip'))).toContain('Ann_31_assignsubmission_file_/report.html')
     expect(Object.keys(unzip(runs, 'reports.zip'))).toContain('Ann_41_assignsubmission_file_/report.html')
   })
@@ -67,7 +67,7 @@ describe('the files to import', () => {
   it('use the columns that the class file chooses, and no column that only contains the name', async () => {
     const runs = createClass(canvas('Short talk review (1),Speech (2),Total (3)', '5,40,50', ',,', ',,'))
     const file = talkOnly.replace('talk:', 'Short talk:')
-    expect((await runs.gradeFile(file)).output).toContain('The import creates "Peerlab Short talk"')
+    expect((await runs.gradeFile(file)).output).toContain('in a new column named "Peerlab Short talk"')
     await runs.gradeFile(`columns: { grade: Total (3), Short talk: Speech (2) }\n${file}`)
     expect(runs.column('Short talk/gradebook-canvas.csv', 'Speech (2)')).toEqual(['40', '36'])
     expect(runs.column('gradebook-canvas.csv', 'Total (3)')).toEqual(['50', '45'])
@@ -75,16 +75,16 @@ describe('the files to import', () => {
 
   it("need a letter column on Canvas, because the import can't create one", async () => {
     const { output } = await createClass(canvas('Talk (1)', '20')).gradeFile(withLetters, { dryRun: true })
-    expect(output.match(/^Letter grade: [^.]*/gm)).toEqual(["Letter grade: Canvas can't import letters yet"])
+    expect(output.match(/^.*import letters[^.]*/gm)).toEqual(["Term grade: Canvas can't import letters yet"])
   })
 
   it('come with a warning for each column that Canvas would ignore', async () => {
     const runs = createClass(canvas('Final Grade (1),Gossip: Current Score (2),Final talk (3)', '5,5,5', ',,', ',,'))
     writeFiles(runs.path('week'), { 'ann/gossip.ts': gossipWith('deliver') })
-    const columns = 'columns: { grade: Final Grade (1), talk: Final talk (3) }'
+    const columns = 'columns: { grade: Final Grade (1), talk: Final talk (3), 03-gossip: "Gossip: Current Score (2)" }'
     const week = '  week: { labs: [03-gossip], submissions: week }'
     const { output } = await runs.gradeFile(`${columns}\n${talkOnly}${week}`, { dryRun: true })
-    const fix = 'for its own totals. Use a column with another name, and export the roster again.'
+    const fix = 'for its own totals. Use another name, and export again.'
     expect(output.match(/.*won't import.*/g)).toEqual([
       `week: The platform won't import "Gossip: Current Score (2)", because it reserves "Current Score" ${fix}`,
       `Term grade: The platform won't import "Final Grade (1)", because it reserves "Final Grade" ${fix}`,
@@ -99,15 +99,25 @@ describe('the files to import', () => {
   })
 })
 
-describe('a grade on the platform', () => {
-  it('is kept and listed for review, but never counts, if it was there before ours', async () => {
-    const runs = createClass(canvas('talk (101)', '20', '15'))
+describe('a command that ends early', () => {
+  it("doesn't store the manual grade if it can't write the results", async () => {
+    const runs = createClass('id\nann\n')
     await runs.gradeFile(talkOnly)
-    expect((await runs.gradeFile()).output).toContain(`These entries don't count: Ann (ann) has "15".`)
-    expect(runs.byId('grade')).toEqual({ ann: '90', bob: '' })
-    expect(runs.column('talk/gradebook-canvas.csv', 'talk (101)')).toEqual(['20'])
-    await runs.gradeFile(talkOnly, { replaceGrades: true })
-    expect(runs.column('talk/gradebook-canvas.csv', 'talk (101)')).toEqual(['20', '18'])
+    // Peerlab can't read a directory where it expects a page.
+    mkdirSync(runs.path('grades/oral-exams.html'))
+    await expect(runs.set('ann', '5', 'talk')).rejects.toThrow('EISDIR')
+    rmSync(runs.path('grades/oral-exams.html'), { recursive: true })
+    await runs.gradeFile()
+    expect(runs.byId('grade')).toEqual({ ann: '90' })
+  })
+
+  it('leaves temporary copies of our files only until the next run', async () => {
+    const runs = createClass('id\nann\n')
+    await runs.gradeFile(talkOnly)
+    const paths = ['.index.html.71.part', 'talk/reports/.ann.md.72.part', 'talk/.notes.txt.73.part']
+    writeFiles(runs.out, Object.fromEntries(paths.map((path) => [path, 'half'])))
+    await runs.gradeFile()
+    expect(paths.filter((path) => existsSync(runs.path(`grades/${path}`)))).toEqual(['talk/.notes.txt.73.part'])
   })
 })
 
@@ -140,13 +150,13 @@ it("neither a group's reports nor the term's go to the member who uploaded the g
   const runs = createClass(canvas('talk (101)', '20').replace(',ann,', ',11,').replace(',bob,', ',12,'))
   writeFiles(runs.path(''), { 'week/ann_11_501_gossip.ts': gossipWith('deliver') })
   await runs.gradeFile(`${talkOnly}  week: { labs: [03-gossip], submissions: week, groups: { red: [Ann, Bob] } }`)
-  for (const archive of ['week/reports.zip', 'reports.zip'])
-    expect(Object.keys(unzip(runs, archive))).toEqual([
-      '11/report.html',
-      '11/report.md',
-      '12/report.html',
-      '12/report.md',
-    ])
+  expect(existsSync(runs.path('grades/week/reports.zip'))).toBe(false)
+  expect(Object.keys(unzip(runs, 'reports.zip'))).toEqual([
+    '11/report.html',
+    '11/report.md',
+    '12/report.html',
+    '12/report.md',
+  ])
 })
 
 describe('a graded exam', () => {

@@ -9,6 +9,7 @@ import { ClassRuns } from '../support/class-runs.ts'
 import { gossip, reportOf, writeFiles } from '../support/class.ts'
 import { gossipWith } from '../support/graded-class.ts'
 import { writeOldClass } from '../support/old-class.ts'
+import { answer } from '../support/platform-class.ts'
 
 const dayMs = 86_400_000
 const late = { share: 0.1, unit: dayMs, most: 1 }
@@ -33,7 +34,7 @@ it("changes nothing until the first write, which keeps each student's own result
 
   await runs.set('cem', '50')
   expect(runs.scores).toEqual({ ann: '10', bob: '0', cem: '50' })
-  expect(readStoredClass(runs.out).settings).toMatchObject({ savedOptions: asked, summary: account })
+  expect(readStoredClass(runs.out).settings).toMatchObject({ savedOptions: asked, messages: [{ text: account[0] }] })
   expect(readBytes()).not.toContain(runs.path(''))
 })
 
@@ -66,7 +67,8 @@ it('turns each deadline into an assignment with its own extensions', async () =>
   const writtenAt = new Date(2 * dayMs).toISOString()
   const work = roster.map(({ id }) => graded(id, {}, { writtenAt }))
   writeOldClass(runs.out, { roster, due: 9 * dayMs, late, otherDeadlines }, work)
-  await runs.set('ann', 'none')
+  // The times are file dates, so the penalties need confirming.
+  await answer(runs, await runs.set('ann', 'none'), 'keep')
   expect(runs.scores).toEqual({ ann: '9', bob: '8' })
 })
 
@@ -99,7 +101,7 @@ const classFile = 'roster: roster.csv\nassignments:\n  account: { grades: talks.
 
 it('gives a manual grade the scale that its assignment had', async () => {
   const runs = withManualGrades(19)
-  expect(await runs.gradeFile(classFile)).toEqual({ exitCode: 0, output: expect.not.stringContaining('went down') })
+  expect((await runs.gradeFile(classFile)).exitCode).toBe(0)
   expect(runs.byId('grade')).toEqual({ ann: '85', bob: '95', cem: '95' })
   expect(readStoredClass(runs.out).history.students.find(([id]) => id === 'bob')[1].manualEdits).toEqual({
     account: ['2026-11-01'],
@@ -110,23 +112,12 @@ it('asks for a manual grade that was already above the maximum', async () => {
   const runs = withManualGrades(38)
   expect(await runs.gradeFile(classFile)).toEqual({
     exitCode: 1,
-    output: expect.stringContaining('npx peerlab class set bob account POINTS'),
+    output: expect.stringContaining('npx peerlab class set STUDENT account POINTS'),
   })
   expect(runs.byId('grade')).toEqual({ ann: '85', bob: '', cem: '' })
 })
 
-it('keeps a decrease on the review list, with the scale that it had', async () => {
-  const runs = new ClassRuns('id\nann\nbob')
-  const record = { score: 85, labScores: { account: 17 }, loweredFrom: { account: 18 }, exported: [], comments: [] }
-  writeOldClass(runs.out, { labs: [], roster, classFile: '/elsewhere/class.yaml', inputs: [] }, [], {
-    assignments: [[{ kind: 'imported', name: 'account', labs: [], max: 20, scores: [] }]],
-    history: [{ origins: [], students: [['ann', record]], formerStudents: [], fileHashes: {} }],
-  })
-  writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,8.5' })
-  expect((await runs.gradeFile(classFile)).output.match(/went down.*/g)).toEqual(['went down from 18 of 20'])
-})
-
-it("updates a letter whose points were mistaken for an edit, and says what to do if it can't tell", async () => {
+it('updates a letter whose points were mistaken for an edit, and names the entries that it keeps', async () => {
   const canvas = `Student,ID,Section,Letter grade (9)
 Points Possible,,,100
 Ann,ann,A,100.00
@@ -146,5 +137,8 @@ Cem,cem,A,A`
   writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,5\nbob,5\ncem,5' })
   const { output } = await runs.gradeFile(`letters: { A: 90, B: 80, F: 0 }\n${classFile}`)
   expect(runs.column('letters-canvas.csv', 'Letter grade (9)').slice(1)).toEqual(['F'])
-  expect(output).toMatch(/Bob \(bob\): 89 .*\n.*\n.*clear the cell, and export/)
+  expect(output.match(/\S.* instead of .*/g)).toEqual([
+    "Bob (bob): 89 instead of Peerlab's F",
+    "Cem (cem): A instead of Peerlab's F",
+  ])
 })

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parse } from 'csv-parse/sync'
+import { answerQuestion } from '../../../cli/class/answer-question.ts'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import type { GradingRequest } from '../../../cli/class/grade-options.ts'
@@ -22,6 +23,7 @@ export interface RunResult {
 export class ClassRuns {
   readonly #root = createTempDir()
   readonly out = this.path('grades')
+  now = Date.UTC(2027, 0, 1)
   #roster: string | undefined
 
   constructor(roster?: string) {
@@ -56,16 +58,18 @@ export class ClassRuns {
 
   gradeRequest(request: GradingRequest): Promise<RunResult> {
     return this.run(async (context) =>
-      gradeClass(
-        context,
-        await planGrading(request, Date.UTC(2027, 0, 1), { createGrader: () => keywordGrader() }),
-        () => keywordGrader(),
+      gradeClass(context, await planGrading(request, this.now, { createGrader: () => keywordGrader() }), () =>
+        keywordGrader(),
       ),
     )
   }
 
   set(student: string, points: string, lab = 'gossip', why = 'demo'): Promise<RunResult> {
     return this.run((context) => setManualGrade(context, { student, lab, points, why, out: this.out }))
+  }
+
+  answer(question: string, answer = 'keep', ...students: string[]): Promise<RunResult> {
+    return this.run((context) => answerQuestion(context, { question, answer, students, out: this.out }))
   }
 
   async run(command: (context: Context) => unknown): Promise<RunResult> {
@@ -106,5 +110,27 @@ export class ClassRuns {
 
 /** Returns the output lines that report a changed grade. */
 export function changesIn({ output }: RunResult): string[] {
-  return output.split('\n').flatMap((line) => (line.includes('→') ? line.trim() : []))
+  return output
+    .split('\n')
+    .flatMap((line) =>
+      / → (?!Import)/.test(line) ? line.replace(/^(?:Grades that changed|.* on the platform):/, '').trim() : [],
+    )
+}
+
+export interface PrintedQuestion {
+  readonly heading: string
+  /** The first line about each student or upload, or one line that names all the students. */
+  readonly items: readonly string[]
+}
+
+export function questionsIn(output: string): PrintedQuestion[] {
+  return Array.from(output.matchAll(/^\d+\. (.*)\n((?: {5}.*\n)*)/gm), ([, heading, lines]) => ({
+    heading: heading!,
+    items: lines!.match(/(?<=^ {5})\S.*/gm) ?? [],
+  }))
+}
+
+/** Returns the ID of each question that offers the answer `keep`. */
+export function questionIds(output: string): string[] {
+  return output.match(/(?<=class answer )\w+(?= keep)/g) ?? []
 }

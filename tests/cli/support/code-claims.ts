@@ -1,6 +1,5 @@
-/** Checks what the review list says about a student's code against what they really submitted. */
+/** Checks what Peerlab says about a student's code against what they really submitted. */
 import assert from 'node:assert/strict'
-import { isDeepStrictEqual } from 'node:util'
 import { uploadId } from '../../../cli/class/history/upload-ids.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { readMainFile } from './class.ts'
@@ -15,10 +14,8 @@ const claims = [
     ({ listed, hadTime }) => listed && hadTime,
   ],
   [/upload (?<id>\w+) is stored .* but the files (?:say|also give)/g, ({ listed }) => listed],
-  [/changed from (?<time>.*) to .* its code didn't\n.*--set-time (?<id>\w+)/g, ({ hadTime }) => hadTime],
-  [/the same code had a file date of (?<time>.*)\n.*--set-time (?<id>\w+)/g, ({ hadTime }) => hadTime],
-  [/stored without its helper.*\n.*\n.*--set-time (?<id>\w+)/g, ({ lackedHelper }) => lackedHelper],
-  [/" has new code.*\n.*--set-time (?<id>\w+)/g, ({ alreadyCounts }) => !alreadyCounts],
+  [/an earlier run had (?<time>.*) for it\n.*--set-time (?<id>\w+)/g, ({ hadTime }) => hadTime],
+  [/had it with a file date of (?<time>.*)\n.*--set-time (?<id>\w+)/g, ({ hadTime }) => hadTime],
 ] as const
 
 /** @param uploads the stored uploads, which only tell us what code an ID is about */
@@ -34,17 +31,10 @@ export function checkCodeClaims(model, { assignment, student, text }, uploads): 
       const isSame = (code): boolean => code && main.text.includes(code.version) && main.loads === code.passed > 0
       const team = model.teamOf(assignment, student)
       const hours = work.shown.history(team, lab).flatMap((each) => (isSame(each) ? each.hours : []))
-      const counted = uploads.filter(
-        ({ owners, state, ...each }) =>
-          each.lab === lab && ['listed', 'gone'].includes(state) && owners[0]?.id === model.students[student].id,
-      )
-      const mainFiles = uploads.flatMap((each) => (each.lab === lab && readMainFile(each, findManifest(lab))) || [])
       const facts = {
-        lackedHelper: mainFiles.some((each) => each.text === main.text && !each.loads),
         listed: work.listed.some(({ rows }) => team.some((member) => isSame(rows[member]?.upload.code[lab]))),
         // Times are printed in whole minutes.
-        hadTime: hours.some((hour) => Math.abs(hour - hourOf(Date.parse(groups.time))) < 1 / 60),
-        alreadyCounts: counted.some((each) => isDeepStrictEqual(readMainFile(each, findManifest(lab)), main)),
+        hadTime: [...hours, ...work.setHours].some((hour) => Math.abs(hour - hourOf(Date.parse(groups.time))) < 1 / 60),
       }
       assert(isTrue(facts), `This is false, given ${JSON.stringify(facts)}: ${claim}`)
     }

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expectedGrades } from './expected-grades.ts'
 import { checkCodeSlip, checkFilesAlone } from './files-alone.ts'
-import { followAdvice, readEntries } from './follow-advice.ts'
+import { followAdvice, listDoubts } from './follow-advice.ts'
+import { answerAll, checkRun, isAboutNames } from './open-questions.ts'
 import { checkEntries } from './platform-entries.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 import { letterScales } from './random-term.ts'
@@ -17,7 +18,7 @@ const remedies = ['formerly', 'update the files', 'confirmed']
 
 /**
  * Throws the term's story unless each grade follows from what the student really did, as far as Peerlab was shown it, or
- * Peerlab names that student, and following its advice gives that grade. We judge a slip once it has been put right.
+ * Peerlab asks about it, and a truthful answer gives that grade. We judge a slip once it has been put right.
  */
 export async function checkTerm(term): Promise<void> {
   const model = new TermModel(term)
@@ -49,7 +50,7 @@ export async function checkTerm(term): Promise<void> {
       assert(!readFileSync(directory.at(directory.names.results, 'class.sqlite'), 'latin1').includes(tmpdir()))
     }
     await checkCodeSlip({ model, directory }, term.codeSlip)
-    if (canvas) await checkEntries({ model, directory, canvas }, term.entries)
+    if (canvas) await checkEntries({ model, directory, canvas }, term)
   } catch (cause) {
     throw new Error([...model.story, cause.message].join('\n'), { cause })
   }
@@ -74,39 +75,53 @@ async function gradeUntilSettled(run, maxSteps: number, postpones = false): Prom
   let options = {}
   for (let step = 0, runs = 0; runs < 20; runs++) {
     model.showUploads()
-    const { exitCode, output, hasStopped } = await directory.grade(remedies.slice(0, step), asked, options)
+    const result = await directory.grade(remedies.slice(0, step), asked, options)
+    const { exitCode, output, hasStopped } = result
     model.tell({
       what: `== Grade${step > 0 ? ` after "${remedies[step - 1]}"` : ''}: exit code ${exitCode}`,
       ...options,
     })
-    const asksAboutNames =
-      exitCode === 1 &&
-      (hasStopped ? /formerly/ : /(?:Add a|their|file, add) "formerly|each other's earlier code/).test(output)
-    assert(asksAboutNames || !hasStopped, output)
-    const entries = readEntries(model, output)
+    assert(!hasStopped || (exitCode === 1 && output.includes('formerly')), output)
+    const entries = hasStopped ? [] : checkRun(run, result)
+    const questions = entries.filter(({ question }) => question)
+    const doubts = listDoubts(entries)
     const judged = model.enrolled.filter((student) => !model.hasSlip(student))
-    if (asksAboutNames) {
-      const named = entries.filter(({ text, isQuestion }) => isQuestion || /--set-time|is stored as/.test(text))
-      if (!hasStopped) checkGrades(run, without(judged, named), output, true)
-      if (directory.withdrawSwapped(output)) continue
-      asked.push(...(output.match(/^\S+(?=: Peerlab can't tell|: The answers in)/gm) ?? []))
-      assert(step++ < maxSteps, `Needless question about a rename:\n${output}`)
+    const aboutNames = questions.filter(isAboutNames)
+    if (!hasStopped) checkGrades(run, without(judged, doubts), output, aboutNames.length > 0)
+    if (hasStopped || aboutNames.length > 0) {
+      const swap = aboutNames.find(({ question }) => question.kind === 'swapped uploads')
+      if (swap === undefined) {
+        asked.push(...aboutNames.flatMap(({ message }) => message.subject ?? []))
+        assert(step++ < maxSteps, `Needless question about a rename:\n${output}`)
+      } else {
+        assert(swap.assignment.work.hasSwapped, 'Peerlab asked about uploads that were never swapped.')
+        directory.withdraw(swap.message)
+      }
       continue
     }
-    const questions = entries.filter(({ isQuestion }) => isQuestion)
-    for (const { assignment, student, text } of questions) {
-      const isFair = /its time|the roster says/.test(text) && assignment.work.mayAsk(model.teamOf(assignment, student))
-      assert(isFair, `Needless question about ${model.nameInStory(student)}:\n${output}`)
+    for (const entry of questions)
+      assert(isFair(model, entry), `Needless question about ${model.nameInStory(entry.student)}:\n${output}`)
+    await checkFilesAlone(run, entries, output)
+    const due = postpones ? [] : doubts.filter((each) => !model.hasSlip(each.student, [each.assignment]))
+    const next = followAdvice(run, due)
+    // A correction has to last without its option.
+    if (next === undefined && Object.keys(options).length === 0) {
+      if (questions.length > 0) await directory.withCopy((out) => answerAll(run, 'keep', { out }))
+      return checkGrades(run, without(judged, postpones ? doubts : questions), output)
     }
-    const asks = questions.length > 0 || /^ {4}(?!in the upload).* may hold work/m.test(output)
-    assert(exitCode === (asks && !model.needsAnyway ? 1 : 0), `Wrong exit code:\n${output}`)
-    await checkFilesAlone(run, output)
-    const postponed = postpones ? questions : []
-    const due = entries.filter((each) => !postponed.includes(each) && !model.hasSlip(each.student, [each.assignment]))
-    options = followAdvice(run, due)
-    if (options === undefined) return checkGrades(run, without(judged, postponed), output)
+    options = next ?? {}
   }
   assert.fail("Following Peerlab's advice never ends.")
+}
+
+/** Whether something in the student's uploads, or in the instructor's files, gives a reason for the question. */
+function isFair(model, { assignment, student, question }): boolean {
+  const { work, excused } = assignment
+  if (question.kind === 'excused answers') return student === excused
+  if (['files', 'version', 'moved helper'].includes(question.kind)) return work.hasExtraFiles
+  const team = model.teamOf(assignment, student)
+  if (question.kind === 'stored upload' && work.shown.hasDeleted(team)) return true
+  return model.hasSlip(student, [assignment]) || work.mayAsk(team) || work.shown.hasUnclearTime(team)
 }
 
 function without(students: number[], entries): number[] {

@@ -3,21 +3,20 @@ import assert from 'node:assert/strict'
 import { readStoredClass } from '../../../cli/class/history/state.ts'
 import { uploadId } from '../../../cli/class/history/upload-ids.ts'
 import { checkCodeClaims } from './code-claims.ts'
-import { readEntries } from './follow-advice.ts'
+import { answerAll, checkRun, isAboutNames } from './open-questions.ts'
 
-/** Throws unless the last run has named each student whose grade differs, and given them a step. */
-export async function checkFilesAlone({ model, directory }, output: string): Promise<void> {
-  const entries = readEntries(model, output)
-  checkEntries(entries, output)
-  const { settings, uploads } = readStoredClass(directory.at(directory.names.results))
+/** Throws unless the last run has named each student whose grade differs, or the instructor has answered for them. */
+export async function checkFilesAlone({ model, directory }, entries, output: string): Promise<void> {
+  const { settings, uploads, history } = readStoredClass(directory.at(directory.names.results))
   for (const entry of entries) checkCodeClaims(model, entry, uploads)
+  checkWithdrawals(entries, output)
   // The files may still use a former name, which only the stored class can follow.
   if (settings.roster.some(({ earlierRows }) => earlierRows)) return
   const fresh = await directory.gradeAlone()
   if (fresh === undefined) return
   const actual = directory.readCsv('gradebook.csv')
   const weeks = model.listed.filter(({ work }) => work)
-  const absentLine = settings.summary.find((line) => line.startsWith('Keeping earlier work')) ?? ''
+  const absentLine = entries.find(({ message }) => message.text.startsWith('Keeping earlier work'))?.message.text ?? ''
   for (const student of model.enrolled) {
     const { id } = model.students[student]
     const team = weeks.flatMap((week) => model.teamOf(week, student)).map((each) => model.students[each].id)
@@ -25,42 +24,41 @@ export async function checkFilesAlone({ model, directory }, output: string): Pro
     const hasManualGrade = model.listed.some(({ manualGrades }) => student in manualGrades)
     if (hasManualGrade || own.some(({ firstSubmitted }) => firstSubmitted.setWhile)) continue
     const [cells, freshCells] = [actual, fresh].map((rows) =>
-      weeks.map(({ name }) => Number(rows.find((row) => row.id === id)[name])).join(),
+      weeks.map(({ name }) => rows.find((row) => row.id === id)[name]),
     )
-    if (cells === freshCells || own.some(({ submission }) => absentLine.includes(submission))) continue
+    // The files alone can raise questions of their own.
+    const isSame = freshCells.every((cell, i) => cell === '' || cell === cells[i])
+    if (isSame || own.some(({ submission }) => absentLine.includes(submission))) continue
     const isListed = entries.some(
-      (entry) => entry.student === student && (entry.isQuestion || entry.text.includes("today's files alone")),
+      (entry) =>
+        entry.student === student &&
+        (entry.question || entry.message.skipped || entry.text.includes("today's files alone")),
     )
     assert(
-      isListed || /^Listed for review earlier.*/m.exec(output)?.[0].includes(`(${id})`),
+      isListed || new Map(history.students).get(id).answers?.length > 0,
       `${model.nameInStory(student)} has ${cells}, but ${freshCells} from the files alone, and isn't named:\n${output}`,
     )
   }
 }
 
-function checkEntries(entries, output: string): void {
-  const graded = entries.filter(({ status }) => status !== 'no grade yet')
-  const grades = new Set(graded.map(({ student, status }) => `${student} ${status}`))
-  assert(grades.size === graded.length, `A student has two entries for one lab:\n${output}`)
-  for (const { text, isQuestion } of entries) {
-    if (isQuestion) assert.doesNotMatch(text, /withdraw/)
-    // An entry offers one withdrawal at a time.
-    for (const [, id] of text.matchAll(/upload (\w+) is stored .* that code/g).take(1)) {
-      const advice = isQuestion ? `upload ${id} needs no action unless it's the wrong file` : `--upload ${id}`
-      assert(text.includes(advice), `The overwritten upload's entry lacks "${advice}":\n${text}`)
-    }
-    if (text.includes("today's files alone")) assert.match(text, /--upload|--set-time|--reset-times/)
+/** While a newer upload has no time, the one that counts may be an honest student's only on-time work. */
+function checkWithdrawals(entries, output: string): void {
+  for (const { student, message } of entries) {
+    const { kind, grades } = message.question ?? message.skipped ?? {}
+    if (kind !== 'untimed') continue
+    const isOffered = entries.some((each) => each.student === student && grades.includes(each.message.withdraw?.lab))
+    assert(!isOffered, `Peerlab offers to withdraw work whose replacement has no time:\n${output}`)
   }
 }
 
-/** Grades the wrong code, puts the right code back, and then withdraws each upload that an entry offers to. */
+/** Grades the wrong code, puts the right code back, withdraws each upload that Peerlab offers to, and keeps the rest. */
 export async function checkCodeSlip(run, slip): Promise<void> {
   const { model, directory } = run
   const putRight = model.assignments[slip.assignment].work.mixUpCode(slip)
   if (putRight === undefined) return
   model.tell(slip)
   model.showUploads()
-  await directory.grade()
+  checkRun(run, await directory.grade())
   putRight()
   model.showUploads()
   const readIds = (): string[] =>
@@ -68,18 +66,18 @@ export async function checkCodeSlip(run, slip): Promise<void> {
       .uploads.filter(({ missing }) => missing !== 'absent')
       .map(uploadId)
   const readGrades = (): string[] => directory.readCsv('gradebook.csv').map(({ grade }) => grade)
-  let { output } = await directory.grade()
+  let result = await directory.grade()
   for (let runs = 0; runs < 30; runs++) {
-    // That question names both students, and withholds their grades.
-    if (!output.includes("each other's earlier code")) await checkFilesAlone(run, output)
-    const stored = readIds()
-    const withdrawn = directory.withdraw(output)
-    if (withdrawn === undefined) return
-    const others = stored.filter((id) => id !== withdrawn.upload)
+    const entries = checkRun(run, result)
+    if (!entries.some(isAboutNames)) await checkFilesAlone(run, entries, result.output)
+    const offer = entries.find(({ message }) => message.withdraw)?.message
+    if (offer === undefined) return answerAll(run, 'keep')
+    const others = readIds().filter((id) => id !== offer.withdraw.id)
+    directory.withdraw(offer)
     assert.deepEqual(readIds(), others)
     const grades = readGrades()
-    output = (await directory.grade()).output
-    assert.deepEqual(readGrades(), grades, `The withdrawal gave other grades than the next run:\n${output}`)
+    result = await directory.grade()
+    assert.deepEqual(readGrades(), grades, `The withdrawal gave other grades than the next run:\n${result.output}`)
   }
-  assert.fail('The review list never stops offering to withdraw.')
+  assert.fail('Peerlab never stops offering to withdraw.')
 }

@@ -1,9 +1,9 @@
 import { mkdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { combineGrades, gradeAssignments } from '../../../cli/class/term/lab-grades.ts'
+import { describeMessages } from '../../../cli/class/messages/describe.ts'
+import { finalGrades } from '../../../cli/class/term/final-grades.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import type { GradingRequest } from '../../../cli/class/grade-options.ts'
-import { fillSheet } from '../../../cli/class/outputs/fill-sheet.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { gossip, keywordGrader, reportOf } from './class.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
@@ -17,6 +17,7 @@ export interface Graded {
   /** The scores, keyed by student name, or by ID for a student without a name. */
   readonly scores: { readonly [name: string]: number | null }
   readonly remarks: { readonly [name: string]: string }
+  /** The questions and notes. */
   readonly account: string
   /** The gradebook to import into the learning platform. */
   readonly sheet: string
@@ -77,13 +78,16 @@ export async function graded(
     const verdicts = tasks.map(({ id }) => ({ task: id, status: text.includes(id) ? 'passed' : 'failed' }) as const)
     return reportOf(findManifest(lab), verdicts)
   }
-  const { all } = combineGrades(plan.term, gradeAssignments(plan.term, report))
-  const { sheet } = plan.term.settings
+  const { grades, messages, imports } = finalGrades(plan.term, report)
+  const { all } = grades
+  const entries = describeMessages(messages, 'marks')
   return {
     scores: Object.fromEntries(all.map(({ student, score }) => [student.name || student.id, score])),
     remarks: Object.fromEntries(all.map(({ student, remarks }) => [student.name || student.id, remarks.join('; ')])),
-    account: plan.summary.join('\n'),
-    sheet: sheet === undefined ? '' : fillSheet(sheet, all),
+    account: entries
+      .map(({ heading, items }) => [heading, ...items.flatMap(({ lines }) => lines)].join(' '))
+      .join('\n'),
+    sheet: imports[0]?.text ?? '',
   }
 }
 

@@ -39,7 +39,8 @@ class Download {
   timed = []
   /** The wrong hours in its times, by student. An undefined one is an empty cell. */
   slips = {}
-  isOtherWeek = false
+  /** 1 or -1 if its times are the next or the previous week's. */
+  otherWeek = 0
   /** Whether the last run that read a student's time read a wrong one. */
   shownSlips = []
   isDeleted = false
@@ -64,7 +65,10 @@ export class LabUploads {
   uploads = [[], [], []]
   downloads: Download[] = []
   shown = new ShownUploads()
+  /** The times that the instructor has given with `--set-time`. */
+  setHours: number[] = []
   hasSlipped = false
+  hadOtherWorksheet = false
   hasSwapped = false
   #isCopied = false
   #deletedTimes = []
@@ -136,7 +140,7 @@ export class LabUploads {
     if (download === undefined || this.hasSwapped) return undefined
     const times = [0, 1, 2].map((each) => (download.timed[each] ?? download.rows[each]?.upload)?.hour ?? this.dueHour)
     const next = (student + 1) % 3
-    download.isOtherWeek = kind === "another week's times"
+    download.otherWeek = kind === "another week's times" ? Math.sign(hours) : 0
     download.slips = {
       "another week's times": { ...times.map((hour) => hour + Math.sign(hours) * 168.25) },
       'a time in the wrong row': { [student]: times[next], [next]: undefined },
@@ -169,7 +173,7 @@ export class LabUploads {
   }
 
   putRight(): void {
-    for (const download of this.downloads) Object.assign(download, { slips: {}, isOtherWeek: false })
+    for (const download of this.downloads) Object.assign(download, { slips: {}, otherWeek: 0 })
   }
 
   /** Deleting one download while adding or moving another would look like a move, so a run has to come between. */

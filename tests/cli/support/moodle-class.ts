@@ -1,3 +1,4 @@
+import { utimesSync } from 'node:fs'
 import { csvRows } from '../../../cli/shared/csv-cells.ts'
 import { ClassRuns, type RunResult } from './class-runs.ts'
 import { writeFiles } from './class.ts'
@@ -25,19 +26,23 @@ export function worksheet(students, { first = 11, max = '100.00', extra: [extraH
 
 /** A class of Ann and Bob, whose assignment "week" is on Moodle. */
 export class MoodleClass extends ClassRuns {
+  #lastSavedAt = Date.UTC(2026, 11, 31, 12)
+
   constructor() {
     super('id,name,email\nann,Ann Ash,ann@example.org\nbob,Bob Birch,bob@example.org')
   }
 
-  write(files): void {
+  /** By default, the files are a minute newer than the last ones, and from the day before the run. */
+  write(files, savedAt = new Date((this.#lastSavedAt += 60_000))): void {
     writeFiles(this.path(''), files)
+    for (const name of Object.keys(files)) utimesSync(this.path(name), savedAt, savedAt)
   }
 
   /** `top` and `more` are lines to add before and after the class file's assignment. */
   gradeWith(sheet: string, options = {}): Promise<RunResult> {
     const { top = '', more = '', week = 'submissions: work, roster: week.csv', work = ['ann', 'bob'] } = options
     for (const id of work) this.write({ [`work/${id}/gossip.ts`]: code[id] })
-    this.write({ 'week.csv': sheet })
+    this.write({ 'week.csv': sheet }, options.savedAt)
     return this.gradeFile(`roster: roster.csv
 timeZone: Europe/Berlin
 late: { rate: 10%/day }
@@ -47,9 +52,9 @@ assignments:
   ${more}`)
   }
 
-  /** Returns a column of the week's import, by the student's name. */
-  imported(column: string): Record<string, string> {
-    const cells = this.column('week/gradebook-moodle.csv', column)
-    return Object.fromEntries(this.column('week/gradebook-moodle.csv', 'Full name').map((name, i) => [name, cells[i]]))
+  /** Returns a column of an import, by the student's name. */
+  imported(column: string, file = 'week/gradebook-moodle.csv'): Record<string, string> {
+    const cells = this.column(file, column)
+    return Object.fromEntries(this.column(file, 'Full name').map((name, i) => [name, cells[i]]))
   }
 }

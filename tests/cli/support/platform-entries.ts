@@ -1,14 +1,16 @@
 /** Checks what a random term makes of the entries that Canvas and the instructor put in its gradebook. */
 import assert from 'node:assert/strict'
+import { answerAll, checkRun } from './open-questions.ts'
 import { letterScales } from './random-term.ts'
 
 const raising = ['150.00', 'EX', 'N/A']
 
-/** Throws if an automatic zero or an unknown entry changes a term grade, or if a lower number raises one. */
-export async function checkEntries({ model, directory, canvas }, entries): Promise<void> {
+/** Answers every question, and then throws if an automatic zero or an unknown entry changes a term grade, or if a lower number raises one. */
+export async function checkEntries(run, { entries, replacesEntries }): Promise<void> {
+  const { model, directory, canvas } = run
   const readGrades = async (): Promise<(string | undefined)[]> => {
-    const { hasStopped, output } = await directory.grade()
-    assert(!hasStopped, output)
+    checkRun(run, await directory.grade())
+    await answerAll(run, replacesEntries ? 'replace' : 'keep')
     canvas.checkImports(directory.readImports())
     const rows = directory.readCsv('gradebook.csv')
     return model.students.map(({ id }) => rows.find((row) => row.id === id)?.grade)

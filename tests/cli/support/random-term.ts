@@ -138,6 +138,8 @@ const randomTerm = fc.record({
       entry: fc.constantFrom('0.00', '150.00', 'EX', 'N/A', 'F', '75.00%', 'complete', 'In Progress'),
     }),
   ),
+  /** Whether the instructor has Peerlab overwrite those entries where it offers to. */
+  replacesEntries: fc.boolean(),
 })
 
 /** Returns each term after its number. A seed gives the same first terms for any count. */

@@ -46,6 +46,19 @@ export class ShownUploads {
     return own.some(({ upload, hours }) => [...hours].some((hour) => hour !== undefined && hour !== upload.hour))
   }
 
+  /** Whether the instructor has deleted a download with one of these students' uploads. */
+  hasDeleted(students: number[]): boolean {
+    return this.#sightings.some(({ student, download }) => students.includes(student) && download.isDeleted)
+  }
+
+  /** Whether one of these students' uploads has ever come without a time, or the same code has come with two. */
+  hasUnclearTime(students: number[]): boolean {
+    const own = this.#sightings.filter(({ student }) => students.includes(student))
+    const isRepeat = (a, b): boolean =>
+      a.hour !== b.hour && Object.keys(a.code).some((lab) => a.code[lab].version === b.code[lab]?.version)
+    return own.some(({ upload, hours }) => hours.has(undefined) || own.some((each) => isRepeat(upload, each.upload)))
+  }
+
   /** Returns these students' versions of a lab, with the hours that each may count at. Infinity leaves it out. */
   versions(students: number[], lab: string) {
     const own = this.#sightings.filter(({ student, upload }) => students.includes(student) && upload.code[lab])

@@ -1,7 +1,8 @@
 /** Builds and grades a term in memory. Nothing runs in a sandbox: each piece of work states the points that it earns. */
 import type { ClassSettings } from '../../../cli/class/grades/class-settings.ts'
-import type { ManualGrade } from '../../../cli/class/grades/student-grade.ts'
+import type { ManualGrade, StudentGrade } from '../../../cli/class/grades/student-grade.ts'
 import { emptyHistory } from '../../../cli/class/history/history.ts'
+import { makeImport } from '../../../cli/class/outputs/import-file.ts'
 import { PlatformExport } from '../../../cli/class/outputs/platform-export.ts'
 import type { ImportSheet } from '../../../cli/class/roster/import-sheet.ts'
 import { dayMs } from '../../../cli/class/roster/timestamps.ts'
@@ -87,17 +88,25 @@ export function gradeTerm(
     if (points === undefined) return undefined
     return { lab, score: points, tasks: [], challenge: medal && { medal } } as LabReport
   }
-  return finalGrades(
-    chooseColumns(stored, { ...stored, history: emptyHistory }).term,
-    report,
-    new PlatformExport(new Map()),
-  )
+  return finalGrades(chooseColumns(stored, { ...stored, history: emptyHistory }).term, report)
 }
 
 /** Chooses the sheet's columns for these grades, as the first run without a class file does. */
 export function withTargets(sheet: ImportSheet, ...labs: string[]): ImportSheet {
   const term = { settings: settingsOf({ labs, sheet }), assignments: [], history: emptyHistory }
   return chooseColumns(term).term.settings.sheet
+}
+
+/** Returns the file that a first run writes for these lab grades, if none of them is in doubt. */
+export function firstImport(sheet: ImportSheet, all: readonly StudentGrade[]): string {
+  const platform = new PlatformExport({
+    settings: settingsOf(),
+    assignments: [],
+    labSubmissions: [],
+    history: emptyHistory,
+  })
+  platform.addLabs(sheet, { all })
+  return makeImport(platform.sheets[0], { exported: platform.exported, isWithheld: () => false }).text
 }
 
 function withSubmissions(assignment: LabAssignment, submitted: Work[]): LabAssignment {

@@ -3,9 +3,15 @@ import assert from 'node:assert/strict'
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
+import { answerQuestion } from '../../../cli/class/answer-question.ts'
 import { gradeClass } from '../../../cli/class/grade-class.ts'
+import { readSnapshot, stateFile } from '../../../cli/class/history/state.ts'
+import { questionId } from '../../../cli/class/messages/answers.ts'
+import type { Message } from '../../../cli/class/messages/message.ts'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { setManualGrade } from '../../../cli/class/set-grade.ts'
+import { finalGrades } from '../../../cli/class/term/final-grades.ts'
+import { reportFinder } from '../../../cli/class/term/lab-grades.ts'
 import { withdraw } from '../../../cli/class/withdraw.ts'
 import { CliError } from '../../../cli/shared/failure.ts'
 import { captureOutput, keywordGrader, writeFiles } from './class.ts'
@@ -23,6 +29,15 @@ export const hourOf = (at: number): number => (at - due) / 3_600_000
 export const dateOf = (hour: number): Date => new Date(due + hour * 3_600_000)
 const moodleTime = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeStyle: 'short', timeZone: 'UTC' })
 const csv = (rows: unknown[][]): string => rows.map((row) => row.join()).join('\n')
+
+/** Moodle gives the two largest units, as in "1 day 2 hours late". */
+function moodleStatus(hoursLate: number): string {
+  if (hoursLate <= 0) return 'Submitted for grading'
+  const counts = { day: Math.floor(hoursLate / 24), hour: Math.floor(hoursLate % 24), min: (hoursLate % 1) * 60 }
+  const units = Object.entries(counts).slice(counts.day > 0 ? 0 : 1, counts.day > 0 ? 2 : 3)
+  const words = units.flatMap(([unit, count]) => (count === 0 ? [] : `${count} ${unit}${count === 1 ? '' : 's'}`))
+  return `Submitted for grading - ${words.join(' ')} late`
+}
 
 function labFiles(lab: string, code, extras: string[]): Record<string, string> {
   // A lab could borrow a helper of the same name from the other week.
@@ -125,38 +140,39 @@ export class ClassDirectory {
     this.#model.tell({ assignment: i, student, what: `gets a manual grade of ${10 * tenths}%` })
   }
 
-  /** Runs the first `class withdraw` command in a text, if there is one, and returns its arguments. */
-  withdraw(text: string) {
-    const request = /class withdraw (?<student>\w+) (?<lab>\S+) --upload (?<upload>\w+)/.exec(text)?.groups
-    if (request === undefined) return undefined
-    withdraw(captureOutput().context, { ...request, out: this.at(this.names.results) })
-    this.#model.tell({ what: `== Withdraw upload ${request.upload}` })
-    return request
+  withdraw({ student, withdraw: { lab, id } }: Message): void {
+    withdraw(captureOutput().context, { student: student.id, lab, upload: id, out: this.at(this.names.results) })
+    this.#model.tell({ what: `== Withdraw upload ${id}` })
   }
 
-  /** Answers the questions about swapped uploads, and returns whether there were any. */
-  withdrawSwapped(output: string): boolean {
-    const [, question] = output.split("each other's earlier code")
-    if (question === undefined) return false
-    const { lab } = this.withdraw(question)
-    const { work } = this.#model.assignments.find((each) => each.work.labs.includes(lab))
-    assert(work.hasSwapped, 'Peerlab asked about uploads that were never swapped.')
-    return true
+  /** @param students their IDs. Default: everyone whom the question is about. */
+  answer(group: readonly Message[], answer: 'keep' | 'replace', students?: string[]): void {
+    const request = { question: questionId(group), answer, students, out: this.at(this.names.results) }
+    answerQuestion(captureOutput().context, request)
+    const ids = students ?? group.map(({ student }) => student?.id)
+    this.#model.tell({ what: `== Answer "${group[0].question.kind}" with ${answer} for ${ids.join()}` })
+  }
+
+  /** Returns the stored class's open questions and notes. */
+  readMessages(): readonly Message[] {
+    const { term, results } = readSnapshot(this.at(this.names.results, stateFile), {})
+    return finalGrades(term, reportFinder(term, { result: (digest) => results.get(digest) })).messages
   }
 
   /** Writes the files, and grades them with a fake grader. */
   grade(steps: string[] = [], asked: string[] = [], options = {}) {
     if (steps.includes('update the files')) this.#model.updateReferences()
     this.#writeFiles(steps, asked)
-    return this.#run(options)
+    return this.rerun(options)
   }
 
-  async #run(options): Promise<{ exitCode: number; output: string; hasStopped?: true }> {
+  /** Grades the last run's files. */
+  async rerun(options = {}): Promise<{ exitCode: number; output: string; hasStopped?: true }> {
     const { context, said } = captureOutput()
     try {
       const request = { submissions: this.at(this.names['class file']), jobs: '1', ...options }
       const plan = await planGrading(request, now, { createGrader: () => keywordGrader() })
-      const isContradiction = /participant numbers|Canvas marks/.test(plan.warning?.message)
+      const isContradiction = /participant numbers|Canvas marks|Moodle's status/.test(plan.warning?.message)
       assert(!isContradiction || this.#model.listed.some(({ work }) => work?.mayAsk([0, 1, 2])), plan.warning?.message)
       assert(plan.earlier === undefined || !plan.warning?.fix.includes('  columns: '), plan.warning?.message)
       // Going on stores every slip. Also, among three students, two trigger the warnings about most of the class.
@@ -177,8 +193,18 @@ export class ClassDirectory {
     rmSync(out, { recursive: true, force: true })
     if (existsSync(sheets)) cpSync(sheets, join(out, 'frozen-sheets'), { recursive: true })
     // Without the history, our own exports would look like edits on the platform.
-    const { hasStopped } = await this.#run({ out, replaceGrades: true })
+    const { hasStopped } = await this.rerun({ out, replaceGrades: true })
     return hasStopped ? undefined : this.readCsv('../alone/gradebook.csv')
+  }
+
+  /** Lets `use` work on a copy of the results directory, which it must pass as `out` to any run. */
+  async withCopy(use: (out: string) => Promise<void>): Promise<void> {
+    const { results } = this.names
+    rmSync(this.at('copy'), { recursive: true, force: true })
+    cpSync(this.at(results), this.at('copy'), { recursive: true })
+    this.names.results = 'copy'
+    await use(this.at('copy'))
+    this.names.results = results
   }
 
   /** Returns the grade columns of each file to import, with their cells by the students' positions. */
@@ -284,13 +310,13 @@ export class ClassDirectory {
       const hour = download.timeOf(student)
       const typed = hour === undefined ? undefined : dateOf(hour).toISOString()
       if (work.platform !== 'moodle') return { id, handed_in: typed }
-      const exported = download.isOtherWeek ? hour : download.timed[student]?.hour
+      const exported = download.otherWeek ? hour : download.timed[student]?.hour
       const date = exported === undefined ? undefined : dateOf(exported)
       return {
-        Identifier: `Participant 5${download.isOtherWeek ? 9 : index}${student}`,
+        Identifier: `Participant 5${download.otherWeek ? 9 : index}${student}`,
         'Full name': name,
         'Email address': email,
-        Status: date ? 'Submitted for grading' : 'No submission',
+        Status: date ? moodleStatus(exported - work.dueHour - 168 * download.otherWeek) : 'No submission',
         Grade: '',
         'Last modified (submission)': date ? `"${moodleTime.format(date).replace(' at', ',')}"` : '-',
         'Last modified (grade)': '-',

@@ -8,7 +8,7 @@ import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
 import { regradeClass } from '../../../../cli/class/regrade-class.ts'
 import { withdraw } from '../../../../cli/class/withdraw.ts'
 import { classHistoryFile } from '../../../../cli/labs/workspace/update-workspace.ts'
-import { ClassRuns } from '../../support/class-runs.ts'
+import { ClassRuns, questionIds } from '../../support/class-runs.ts'
 import { keywordGrader, writeFiles } from '../../support/class.ts'
 import { gossipWith, writeClass, type Files } from '../../support/graded-class.ts'
 
@@ -27,7 +27,7 @@ function createClass(): ClassRuns {
   const runs = new ClassRuns('id,name\nann,Ann Ash\nbob,Bob Birch\n')
   writeClass(runs.path('3'), {
     'ann/gossip.ts': dated(gossipWith('deliver', 'spread'), '09T23:59'),
-    'bob/gossip.ts': dated(gossipWith('deliver'), '10T00:01'),
+    'lab_bob_attempt_2026-11-10-00-01-00_gossip.ts': gossipWith('deliver'),
   })
   writeClass(runs.path('4'), { 'ann/store.ts': dated('merge', '15T12:00'), 'bob/store.ts': dated('merge', '18T12:00') })
   writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,18\nbob,\n' })
@@ -54,7 +54,8 @@ describe('grading with a class file', () => {
     expect((await runs.gradeFile(file)).output).toContain('week-4: Not grading the work on 03-gossip from bob.')
     expect(runs.byId('grade')).toEqual(grades)
     const listed = file.replace('3/submissions', '[3/submissions, 4/submissions]')
-    expect(await runs.gradeFile(listed)).toMatchObject({ exitCode: 0 })
+    // Only its file date says when it was submitted.
+    await runs.answer(questionIds((await runs.gradeFile(listed)).output)[0])
     expect(runs.byId('week-3')).toEqual({ ann: '25', bob: '15' })
   })
 
@@ -63,7 +64,7 @@ describe('grading with a class file', () => {
     await runs.gradeFile(file)
     await runs.gradeFile(file.replace(/ +week-3.*\n/, ''))
     writeClass(runs.path('3'), { 'ann/gossip.ts': dated(gossipWith('once'), '12T12:00') })
-    expect((await runs.gradeFile(file.replace('week-3', 'first'))).output).toContain('Skipping 4 of 5')
+    expect((await runs.gradeFile(file.replace('week-3', 'first'))).output).toContain('skipped 4 unchanged')
     expect(runs.byId('first')).toEqual({ ann: '25', bob: '9' })
   })
 

@@ -1,6 +1,7 @@
 /** Peerlab either uses what an instructor puts in a file, or says that it doesn't. */
 import { globSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { answerQuestion } from '../../../../cli/class/answer-question.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { gossipWith, writeClass } from '../../support/graded-class.ts'
@@ -25,7 +26,7 @@ const talks = `id,name,Points,Bonus,Max points
 ann,Ann Ash,15,2,20
 bob,Bob Birch,12,,20`
 
-/** Returns what the run printed, and the CSV files that it wrote. */
+/** Returns what the run printed, and the CSV files that it wrote once we've kept the grades in doubt. */
 async function grade(files: Record<string, string>): Promise<{ output: string; written: string[] }> {
   const runs = new ClassRuns()
   const upload = { text: gossipWith('deliver'), time: Date.UTC(2026, 10, 13) }
@@ -35,7 +36,9 @@ async function grade(files: Record<string, string>): Promise<{ output: string; w
   const text = `roster: roster.csv\ntimeZone: UTC\nlate: { rate: 10%/day }\nassignments:
   week: { labs: [03-gossip], due: 2026-11-09, submissions: submissions, anyway: true${own} }
   talk: { grades: talks.csv, outOf: 20 }`
-  const { output } = await runs.gradeFile(text).catch(({ message }) => ({ output: `Stopped: ${message}` }))
+  const { output } = await runs.gradeFile(text)
+  for (const [, question] of output.matchAll(/class answer (\w+) keep/g))
+    await runs.run((context) => answerQuestion(context, { question, answer: 'keep', out: runs.out }))
   const written = globSync('**/*.csv', { cwd: runs.out }).sort()
   return { output: output.replaceAll(runs.path(''), ''), written: written.map((file) => runs.read(file)) }
 }
@@ -69,7 +72,13 @@ describe.each<[string, Record<string, string>]>([
         for (const [column, cell] of row.entries()) {
           if (cell === '' || isRedundant(file, header, column)) continue
           const lines = [header, ...rows.with(i, row.with(column, change(cell)))]
-          const changed = await grade({ ...files, [file]: lines.join('\n') })
+          const run = grade({ ...files, [file]: lines.join('\n') })
+          // Without its label, this row is a student's. No other change may stop the run.
+          if (cell === 'Points Possible') {
+            await expect(run).rejects.toThrow(`${file}, line 2: the student ID is empty.`)
+            continue
+          }
+          const changed = await run
           const isNamed = new RegExp(`^${file}: .*Not reading .*"${header[column]}"`, 'm').test(changed.output)
           if (!isNamed && JSON.stringify(changed) === JSON.stringify(clean))
             ignored.push(`${file}: ${row[0]}, ${header[column]}`)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ClassRuns } from '../../support/class-runs.ts'
+import { ClassRuns, questionsIn } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { gossipWith } from '../../support/graded-class.ts'
 import { pageText } from '../../support/page-text.ts'
@@ -11,13 +11,22 @@ const canvas = (columns: string, points: string, ann: string, bob: string): stri
 const exported = (ann: string, bob: string): string => canvas('Gossip (1)', '20', ann, bob)
 
 class Runs extends ClassRuns {
-  /** Returns the lines about the CSV files, without their advice. */
-  async notes(files: Record<string, string>, assignments: string[], top = ''): Promise<string[]> {
+  async #output(files: Record<string, string>, assignments: string[], top = ''): Promise<string> {
     writeFiles(this.path(''), { 'subs/ann/gossip.ts': gossipWith('deliver'), ...files })
     const { output } = await this.gradeFile(
       `roster: roster.csv\ntimeZone: UTC\n${top}\nassignments: { ${assignments.join()} }`,
     )
-    const lines = output.split('\n').filter((line) => /^\w+\.csv: |^The roster lacks/.test(line))
+    return output
+  }
+
+  /** Returns the students that the questions name, with what was found for each. */
+  async asked(files: Record<string, string>): Promise<string[]> {
+    return questionsIn(await this.#output(files, [week])).flatMap(({ items }) => items)
+  }
+
+  /** Returns the lines about the CSV files, without their advice. */
+  async notes(files: Record<string, string>, assignments: string[], top = ''): Promise<string[]> {
+    const lines = (await this.#output(files, assignments, top)).split('\n').filter((line) => /^\w+\.csv: /.test(line))
     return lines.map((line) => line.replace(/\. (?:To|If|Put|Correct|Their) .*/, '.'))
   }
 }
@@ -42,7 +51,7 @@ describe('the columns of a file', () => {
     const runs = new Runs()
     const expected = ['roster.csv: Reading the grades from "Talk", "Board". Not reading "Total".']
     expect(await runs.notes(files, assignments)).toEqual(expected)
-    expect(pageText(runs.read('index.html'))).toContain(`- ${expected[0]}`)
+    expect(pageText(runs.read('index.html'))).toContain(expected[0])
   })
 
   it("include those of an exam's answers", async () => {
@@ -51,25 +60,14 @@ describe('the columns of a file', () => {
       'answers.csv: Not reading "Bonus".',
     ])
   })
-
-  it.each([
-    ['id,grade,Max Points\nann,18,18', 'grade'],
-    ['id,grade\nPoints Possible,18\nann,18', 'grade'],
-    ['id,Score /18\nann,18', 'Score /18'],
-    ['Student,ID,Section,Talk (8)\n,,,Manual Posting\nPoints Possible,,,18\nAnn,ann,A,18', 'Talk (8)'],
-  ])('%j states another maximum', async (text, column) => {
-    const talk = `talk: { grades: talks.csv, column: ${column}, outOf: 20 }`
-    const notes = await new Runs().notes({ 'roster.csv': 'id\nann', 'talks.csv': text }, [talk])
-    expect(notes.at(-1)).toBe(`talks.csv: "${column}" is out of 18 there, but talk has "outOf: 20", which counts.`)
-  })
 })
 
 describe("an assignment's own roster", () => {
-  it("names the students who lose a group or an extension from the class's", async () => {
-    const roster = 'id,group,extension\nann,red,\nbob,red,2026-11-20\ncem,,2'
+  const scale = ' (out of 20, but "class set" is out of 100)'
+  it("names the students who lose a group from the class's", async () => {
+    const roster = 'id,group\nann,red\nbob,red\ncem,'
     const files = { 'roster.csv': roster, 'week.csv': 'id,group\nann,\ncem,blue' }
     expect(await new Runs().notes(files, [week])).toEqual([
-      'roster.csv: Not using the extension for bob.',
       'week.csv: Its empty group cells take ann out of red, away from bob.',
     ])
   })
@@ -90,32 +88,31 @@ describe("an assignment's own roster", () => {
     expect(runs.column('week/gradebook-canvas.csv', expected)).toEqual(['20', '2'])
   })
 
+  const rival = (name: string, entry: string, ours: string): string[] => [
+    `${name}: "${entry}" in roster.csv, and Peerlab has ${ours}${scale}`,
+  ]
+
   it("asks about the instructor's entries in the class's export, but not about our own", async () => {
     const runs = new Runs()
-    await runs.notes({ 'roster.csv': exported('', ''), 'week.csv': exported('', '') }, [week])
-    await expect(runs.notes({ 'roster.csv': exported('2.00', 'EX') }, [week])).rejects.toMatchObject({
-      message: `The class's roster has entries in "Gossip (1)" that week.csv doesn't: Bob (bob) has "EX".`,
-    })
-    await runs.notes({ 'week.csv': 'Student,ID,Section\nAnn,ann,' }, [week])
+    await runs.asked({ 'roster.csv': exported('', ''), 'week.csv': exported('', '') })
+    expect(await runs.asked({ 'roster.csv': exported('2.00', 'EX') })).toEqual(rival('Bob (bob)', 'EX', 'no grade'))
+    expect(await runs.asked({ 'week.csv': 'Student,ID,Section\nAnn,ann,' })).toEqual([])
     expect(runs.byId('week')).toEqual({ ann: '10', bob: '' })
   })
 
-  it("accepts our earlier grade in the class's export for as long as the assignment's has a later one", async () => {
+  it("accepts our earlier grade in the class's export, but asks in every run about another", async () => {
     const runs = new Runs()
-    await runs.notes({ 'roster.csv': exported('', ''), 'week.csv': exported('', '') }, [week])
-    await runs.notes({ 'roster.csv': exported('2', ''), 'week.csv': exported('5', '') }, [week])
-    await runs.notes({}, [week])
-    await expect(runs.notes({ 'roster.csv': exported('7', '') }, [week])).rejects.toThrow('Ann (ann) has "7"')
-    await expect(runs.notes({}, [week])).rejects.toThrow('Ann (ann) has "7"')
-    const emptied = { 'roster.csv': exported('2', ''), 'week.csv': exported('', '') }
-    await expect(runs.notes(emptied, [week])).rejects.toThrow('Ann (ann) has "2"')
+    await runs.asked({ 'roster.csv': exported('', ''), 'week.csv': exported('', '') })
+    expect(await runs.asked({ 'roster.csv': exported('2', ''), 'week.csv': exported('5', '') })).toEqual([])
+    for (const _run of ['first', 'repeated'])
+      expect(await runs.asked({ 'roster.csv': exported('7', '') })).toEqual(rival('Ann (ann)', '7', '2'))
   })
 
   it('asks in the first run, except about an excusal that the class file has too', async () => {
+    const runs = new Runs()
     const files = { 'roster.csv': exported('EX', 'EX'), 'week.csv': exported('5', '') }
-    await expect(new Runs().notes(files, [week.replace(' }', ', excused: [bob] }')])).rejects.toMatchObject({
-      message: `The class's roster has entries in "Gossip (1)" that week.csv doesn't: Ann (ann) has "EX".`,
-    })
+    await runs.notes(files, [week.replace(' }', ', excused: [bob] }')])
+    expect(questionsIn((await runs.gradeFile()).output)).toMatchObject([{ items: rival('Ann (ann)', 'EX', '2') }])
   })
 })
 
@@ -124,22 +121,16 @@ it("doesn't suspect a rename if only the assignment's export lacks the import's 
   const before = canvas('Essay (1),Quiz (2)', '', '5,', '')
   await runs.notes({ 'roster.csv': before, 'week.csv': before }, [week])
   const after = canvas('Essay (1),Peerlab gossip (3),Task (4)', '', '5,10,7', '')
-  expect(await runs.notes({ 'roster.csv': after }, [week])).toEqual([])
+  expect(await runs.asked({ 'roster.csv': after })).toEqual([])
 })
 
-it("names the new columns that have numbers in every run, until the import's own appears", async () => {
+it("asks about the numbers in a new column in every run, until the import's own appears", async () => {
   const runs = new Runs()
   const grade = (columns: string, ann: string): Promise<string[]> =>
-    runs.notes(
-      { 'roster.csv': canvas(`Term grade (1),Essay (2),${columns}`, '', `,5,${ann}`, ''), 'week.csv': times },
-      [week],
-    )
-  const note = [
-    'The roster lacks the column that the import creates for 03-gossip, but has new ones with numbers: "Task (4)".',
-  ]
+    runs.asked({ 'roster.csv': canvas(`Term grade (1),Essay (2),${columns}`, '', `,5,${ann}`, ''), 'week.csv': times })
   expect(await grade('Quiz (3)', '')).toEqual([])
   expect(await grade('Task (4)', '')).toEqual([])
-  expect(await grade('Task (4)', '50')).toEqual(note)
-  expect(await grade('Task (4)', '50')).toEqual(note)
+  expect(await grade('Task (4)', '50')).toEqual(['Ann (ann)'])
+  expect(await grade('Task (4)', '50')).toEqual(['Ann (ann)'])
   expect(await grade('Task (4),Peerlab gossip (5)', '50,10')).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { studentOf } from '../../support/class-data.ts'
-import { ClassRuns } from '../../support/class-runs.ts'
+import { ClassRuns, questionIds, questionsIn } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { freezeSheets, sheetOf } from '../../support/exam-sheets.ts'
 import { gossipWith } from '../../support/graded-class.ts'
@@ -30,7 +30,7 @@ describe('a list of grades files', () => {
     const runs = createClass(files)
     expect(await runs.gradeFile(classFile(), { anyway: true })).toEqual({
       exitCode: 1,
-      output: expect.stringContaining(`talk: "Ann Ash (ann)" has different grades: ${rows}.`),
+      output: expect.stringContaining(`"Ann Ash (ann)" has different grades: ${rows}.`),
     })
     expect(runs.byId('talk')).toEqual({ ann: '', bob: '50' })
 
@@ -41,7 +41,8 @@ describe('a list of grades files', () => {
   it('waits for a new file, but stops if one that it has read disappears', async () => {
     const runs = createClass({})
     await runs.gradeFile(classFile())
-    expect(await runs.gradeFile()).toEqual({ exitCode: 0, output: expect.stringContaining('Waiting for 2.csv') })
+    expect(await runs.gradeFile()).toMatchObject({ exitCode: 0 })
+    expect(runs.read('index.html')).toContain('Waiting for 2.csv')
     writeFiles(runs.path(''), { '2.csv': 'id,grade\nbob,10' })
     await runs.gradeFile()
     rmSync(runs.path('2.csv'))
@@ -58,7 +59,7 @@ describe('a list of grades files', () => {
   it.each([
     ['id,name,grade\nbob,Ann Ash,10', { ann: '', bob: '' }],
     ['id,First name,Last name,grade\nbob,Ann,Ash,10', { ann: '', bob: '' }],
-    ['id,First name,grade\nbob,Ann,10', { ann: '29', bob: '50' }],
+    ['id,First name,grade\nbob,Ann,10', { ann: '', bob: '' }],
     ['id,name,grade\nbob,Bobby,10', { ann: '29', bob: '50' }],
   ])("withholds both grades only if the name is another student's, in %j", async (text, grades) => {
     const runs = createClass({ '2.csv': text })
@@ -66,9 +67,27 @@ describe('a list of grades files', () => {
     expect(runs.byId('talk')).toEqual(grades)
   })
 
-  it('refuses a decimal comma before an empty comment', async () => {
-    const runs = createClass({ '2.csv': 'id,grade,comment\nbob,17,5,' })
-    await expect(runs.gradeFile(classFile())).rejects.toThrow('the grade could be 17 or "17,5"')
+  it.each(['id,grade,comment\nbob,17,5,', 'id,grade,comment\nbob,17,5', 'id,grade,Topic\nbob,17,5\nann,,DHTs'])(
+    'asks whether a decimal comma has split the grade in %j',
+    async (text) => {
+      const runs = createClass({ '2.csv': text })
+      const { output } = await runs.gradeFile(classFile())
+      expect(questionsIn(output)).toEqual([
+        {
+          heading: '2.csv: A decimal comma may have split a grade in two.',
+          items: ['Bob Müller (bob): 2.csv, line 2 has 17, or else 17,5'],
+        },
+      ])
+      expect(runs.byId('talk')).toEqual({ ann: '29', bob: '' })
+      await runs.answer(questionIds(output)[0])
+      expect(runs.byId('talk')).toEqual({ ann: '29', bob: '85' })
+    },
+  )
+
+  it("doesn't suspect a decimal comma after full points", async () => {
+    const runs = createClass({ '2.csv': 'id,grade,comment\nbob,20,5' })
+    await runs.gradeFile(classFile())
+    expect(runs.byId('talk')).toEqual({ ann: '29', bob: '100' })
   })
 
   it.each(['id,grade,comment\nbob,17,Good,', 'id;grade;comment\nbob;17;5;', 'id,grade,max\nbob,17,20,\nann,,-,'])(

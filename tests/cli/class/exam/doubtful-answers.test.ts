@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { reviewAnswers } from '../../../../cli/class/exam/doubtful-answers.ts'
+import { askAboutAnswers } from '../../../../cli/class/exam/doubtful-answers.ts'
 import type { ScoredAssignment } from '../../../../cli/class/term/scored-assignment.ts'
 import { studentOf } from '../../support/class-data.ts'
 
@@ -16,26 +16,25 @@ function examOf(name: string, rows: Record<string, string>, excused: string[] = 
 
 function listed(...exams: ScoredAssignment[]): string[] {
   const rows = ids.map((id) => ({ student: studentOf(id), parts: exams.map(({ name }) => ({ lab: name })) }))
-  return reviewAnswers(rows, exams).map(({ student, lab }) => `${student.id}: ${lab}`)
+  return askAboutAnswers(exams, rows).map(({ student, question }) => `${student.id}: ${question.grades.join()}`)
 }
 
-test('lists a row with several answers of the wrong kind or no valid one, but not a single slip', () => {
+test('asks about a row with several answers of the wrong kind or no valid one, but not a single slip', () => {
   expect(listed(examOf('midterm', { ann: '1B', bob: 'ABB', cem: '' }))).toEqual(['ann: midterm', 'cem: midterm'])
-})
-
-test('has one entry if most rows are shifted', () => {
-  expect(listed(examOf('midterm', { ann: '1B', bob: '1B', cem: '1B', dan: '1B' }))).toEqual(['ann: midterm'])
 })
 
 test.each([
   ['midterm', ['ann'], ['bob'], []],
   ['retake', [], ['ann', 'bob'], ['ann: retake']],
   ['midterm and the retake', ['ann'], ['ann', 'bob'], ['ann: midterm', 'ann: retake']],
-])('lists ignored answers unless a retake replaces them, if Ann is excused from the %s', (_, first, second, names) => {
-  const midterm = examOf('midterm', { ann: 'A1B', bob: 'A1B' }, first)
-  const retake = examOf('retake', { ann: 'A1B' }, second)
-  expect(listed(midterm, retake, examOf('final', { ann: 'A1B', bob: 'A1B' }))).toEqual(names)
-})
+])(
+  'asks about ignored answers unless a retake replaces them, if Ann is excused from the %s',
+  (_, first, second, names) => {
+    const midterm = examOf('midterm', { ann: 'A1B', bob: 'A1B' }, first)
+    const retake = examOf('retake', { ann: 'A1B' }, second)
+    expect(listed(midterm, retake, examOf('final', { ann: 'A1B', bob: 'A1B' }))).toEqual(names)
+  },
+)
 
 test("names the student whose key a row fits, unless it's excused", () => {
   const keys = { ann: 'ABCDEA', bob: 'BCDEAB' }
@@ -44,8 +43,8 @@ test("names the student whose key a row fits, unless it's excused", () => {
     return { student, breakdown: { answers: [...key].map((expected, i) => ({ given: given[i], expected })) } }
   })
   const rows = ids.map((id) => ({ student: studentOf(id), parts: [{ lab: 'midterm' }] }))
-  const reviews = reviewAnswers(rows, [{ name: 'midterm', kind: 'exam', scores, excused: ['bob'] }])
-  expect(reviews.filter(({ isExcused }) => !isExcused).map(({ reasons }) => reasons)).toEqual([
-    ['the row has 0 of 6 answers right, but 6 on the key for bob, so check that it was typed from the right sheet'],
+  const messages = askAboutAnswers([{ name: 'midterm', kind: 'exam', scores, excused: ['bob'] }], rows)
+  expect(messages.filter(({ question }) => question.kind === 'exam row')).toMatchObject([
+    { student: { id: 'ann' }, details: ['0 of 6 are right, but 6 on the key for bob'] },
   ])
 })

@@ -31,11 +31,13 @@ function points({ scores }: ExamResults): string[] {
   return [...scores].map(([id, score]) => `${id}: ${score.points}/${score.max}`)
 }
 
+const notesOf = ({ messages }: ExamResults): string[] => messages.map(({ text }) => text)
+
 function describeAnswers(content: string): string[] {
   try {
     const results = grade(content)
     const problems = results.problems.map(({ student = 'nobody', message }) => `Problem for ${student}: ${message}`)
-    return [...points(results), ...problems, ...results.notes]
+    return [...points(results), ...problems, ...notesOf(results)]
   } catch (error) {
     return formatError(error).split('\n')
   }
@@ -81,10 +83,10 @@ test('a faulty row gets no score and a message, while the other rows still count
 test('the why question counts only where it has points, and the others are named', () => {
   const results = grade(`id,${columns},why\n002,A,3,B,C,0,D,1.5\n001,E,1,A,A,2,B,`)
   expect(points(results)).toEqual(['002: 7.5/9', '001: 6/6'])
-  expect(results.notes).toEqual([expect.stringContaining('no "why" points for 001,')])
+  expect(notesOf(results)).toEqual([expect.stringContaining('no "why" points for 001,')])
   const bounds = grade(`id,${columns},Question 7\n002,A,3,B,C,0,D,3\n001,E,1,A,A,2,B,0`)
   expect(points(bounds)).toEqual(['002: 9/9', '001: 6/9'])
-  expect(bounds.notes).toEqual([])
+  expect(notesOf(bounds)).toEqual([])
 })
 
 test.each(
@@ -217,7 +219,7 @@ test.each([
 test('the unfilled template gives no scores and no problems', () => {
   const template = renderExam(exam, [ann, bob]).get('exams/midterm/answers-template.csv')!
   expect(grade(' \n')).toEqual(grade(template))
-  expect(grade(template)).toEqual({ scores: new Map(), absent: [], problems: [], notes: [] })
+  expect(grade(template)).toEqual({ scores: new Map(), absent: [], problems: [], messages: [] })
 })
 
 test('names and code stay text on the pages', () => {
@@ -229,9 +231,9 @@ test('names and code stay text on the pages', () => {
 })
 
 test("a student who has no sheet is named, and doesn't count as absent", () => {
-  const { absent, notes } = grade(`id,${columns}\n002,A,3,B,C,0,D`, [ann, bob, studentWithId('eve')])
+  const { absent, messages } = grade(`id,${columns}\n002,A,3,B,C,0,D`, [ann, bob, studentWithId('eve')])
   expect(absent).toEqual(['001'])
-  expect(notes).toEqual(["midterm: There's no sheet, and so no grade, for eve."])
+  expect(messages).toEqual([{ text: "There's no sheet, and so no grade, for eve." }])
   const { problems } = grade(`id,${columns}\neve,A\ndan,A`, [
     studentWithId('eve'),
     { ...studentWithId('dan'), mightBe: [bob] },

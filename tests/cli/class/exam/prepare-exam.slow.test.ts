@@ -5,23 +5,30 @@ import { FrozenSheets } from '../../../../cli/class/exam/frozen-sheets.ts'
 import { oralSheets, saveOralSheet } from '../../../../cli/class/exam/oral-exams.ts'
 import { prepareExam } from '../../../../cli/class/exam/prepare-exam.ts'
 import { answerKey } from '../../../../cli/class/exam/sheet.ts'
+import type { Message } from '../../../../cli/class/messages/message.ts'
 import { studentWithId } from '../../../../cli/class/roster/student.ts'
 import { codeFromHints, sampleSheet } from '../../../../tools/bench/exam/sample-sheets.ts'
-import { ClassRuns, type RunResult } from '../../support/class-runs.ts'
+import { ClassRuns } from '../../support/class-runs.ts'
+import { captureOutput } from '../../support/class.ts'
 
 const lab = '03-gossip'
 const gossip = codeFromHints(lab)
 
-function prepare(runs: ClassRuns, code: Readonly<Record<string, string>>): Promise<RunResult> {
+function prepare(runs: ClassRuns, code: Readonly<Record<string, string>>): Promise<Message[]> {
   const candidates = Object.entries(code).map(([id, text]) => ({
     student: studentWithId(id),
     labs: [lab],
     work: [{ submission: id, lab, files: [{ path: 'gossip.ts', text }] }],
   }))
   const { signal } = new AbortController()
-  return runs.run((context) =>
-    prepareExam(context, { out: runs.out, name: 'midterm', candidates, key: undefined, jobs: 1, signal }),
-  )
+  return prepareExam(captureOutput().context, {
+    out: runs.out,
+    name: 'midterm',
+    candidates,
+    key: undefined,
+    jobs: 1,
+    signal,
+  })
 }
 
 test('a resubmission changes no sheet, and a late joiner whose code hangs gets the provided listing', async () => {
@@ -30,10 +37,13 @@ test('a resubmission changes no sheet, and a late joiner whose code hangs gets t
   await prepare(runs, { bob: gossip })
   const printed = store.find('bob')!
   expect(printed.parts).toMatchObject([{ isProvided: false }])
-  const { output } = await prepare(runs, { ann: 'export class Gossip { onStart() { for (;;); } }', bob: `\n${gossip}` })
+  const notes = await prepare(runs, { ann: 'export class Gossip { onStart() { for (;;); } }', bob: `\n${gossip}` })
   expect(store.find('bob')).toEqual(printed)
   expect(store.find('ann')!.parts).toMatchObject([{ isProvided: true }])
-  expect(output).toContain('Kept the exam sheets for bob,')
+  expect(notes).toMatchObject([
+    { text: "These students' sheets include a reference solution: ann." },
+    { text: expect.stringContaining("Kept these students' sheets"), student: { id: 'bob' } },
+  ])
 })
 
 test("with flags, a sheet on newer labs keeps the earlier sheet's key", async () => {

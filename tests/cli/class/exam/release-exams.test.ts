@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { warnAboutAbsences, withExamReviews } from '../../../../cli/class/exam/release-exams.ts'
+import { noteAbsences, withExamReviews } from '../../../../cli/class/exam/release-exams.ts'
 import { examSection } from '../../../../cli/class/outputs/exam-section.ts'
 import { questionStatistics } from '../../../../cli/class/outputs/item-analysis.ts'
 import type { ScoredAssignment } from '../../../../cli/class/term/scored-assignment.ts'
@@ -92,7 +92,9 @@ it('warns about each student who may still sit a released exam', () => {
     { student: 'absent', lab: 'final' },
   ]
   const warn = (fields: Partial<ScoredAssignment>) =>
-    warnAboutAbsences(exam('midterm', {}, { scores, excused: ['excused'], ...fields }), students, manualGrades)
+    noteAbsences(exam('midterm', {}, { scores, excused: ['excused'], ...fields }), students, manualGrades).map(
+      ({ text }) => text,
+    )
   expect(warn({ isReleased: true })).toEqual([expect.stringContaining(' from blank, absent, pending. ')])
   expect(warn({})).toEqual([])
   expect(warn({ isReleased: true, scores: null })).toEqual([])

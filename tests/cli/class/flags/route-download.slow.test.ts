@@ -1,10 +1,10 @@
 /** Grades a second week with flags, into the first week's results. */
 import { expect, it } from 'vitest'
-import { ClassRuns } from '../../support/class-runs.ts'
+import { ClassRuns, questionIds } from '../../support/class-runs.ts'
 import { gossipWith } from '../../support/graded-class.ts'
 
 const worth10 = gossipWith('deliver')
-const firstWeek = { due: '2026-11-09', late: '10%/day', lateMax: '50%' }
+const firstWeek = { due: '2026-11-09', late: '10%/day', lateMax: '50%', timeZone: 'UTC' }
 const secondWeek = { due: '2026-11-16', late: '10%/day', labs: undefined }
 const nextLab = { 'ann/store.ts': 'merge' }
 
@@ -34,10 +34,12 @@ it("doesn't apply this week's submission time to last week's download", async ()
   expect(runs.labScores('ann')).toEqual([8, 15])
 })
 
-it('accepts a corrected submission time, and keeps the drop on the review list when the command is repeated', async () => {
+it('counts a later submission time for the same code once the instructor has confirmed it', async () => {
   const runs = await afterFirstWeek()
   await runs.grade('first')
-  expect((await runs.grade('first')).output).toContain('the grade went down from 8')
+  const { output } = await runs.grade('first')
+  expect(runs.labScores('ann')).toEqual([null])
+  await runs.answer(questionIds(output)[0])
   expect(runs.labScores('ann')).toEqual([5])
 })
 

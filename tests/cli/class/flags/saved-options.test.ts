@@ -6,9 +6,9 @@ import { errorTextOf } from '../../support/class-data.ts'
 /** Returns a function that resolves the options of a later command. */
 function after(saved) {
   return (cliOptions) => {
-    const { request, remarks } = withSavedOptions({ submissions: 'all', out: 'grades', ...cliOptions }, saved)
+    const { request, messages } = withSavedOptions({ submissions: 'all', out: 'grades', ...cliOptions }, saved)
     const { submissions: _, out: __, ...options } = request
-    expect(remarks).toHaveLength(Object.keys(options).some((name) => !(name in cliOptions)) ? 2 : 0)
+    expect(messages).toHaveLength(Object.keys(options).some((name) => !(name in cliOptions)) ? 1 : 0)
     return options
   }
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
+import { questionsIn } from '../../support/class-runs.ts'
 import { gossip, gossipWith } from '../../support/graded-class.ts'
-import { gradescope, onTime, strong, weak, WeekRuns } from '../../support/week-runs.ts'
+import { onTime, strong, weak, WeekRuns } from '../../support/week-runs.ts'
 
-/** Returns each review entry's student and first reason. */
-function reviewsIn(output: string): string[] {
-  return Array.from(output.matchAll(/^ {2}(\w+), 03-gossip: .*\n {4}(.*)/gm), ([, id, reason]) => `${id}: ${reason}`)
+function askedIn(output: string): string[] {
+  return questionsIn(output).flatMap(({ items }) => items)
 }
 
 async function listed(...week: Parameters<WeekRuns['week']>): Promise<string[]> {
-  return reviewsIn(await new WeekRuns().week(...week)).map((line) => line.split(':')[0]!)
+  return askedIn(await new WeekRuns().week(...week)).map((line) => line.split(':')[0]!)
 }
 
 describe('a date without a time', () => {
@@ -20,27 +20,18 @@ describe('a date without a time', () => {
     ['2026-11-12', '2026-11-10 18:00', ['ann']],
     ['2026-11-09', '2026-11-10 18:00', []],
     ['2026-11-12', '2026-11-10', []],
-  ])('such as %s, with a deadline of %s, lists %j', async (date, due, expected) => {
+  ])('such as %s, with a deadline of %s, raises a question for %j', async (date, due, expected) => {
     expect(await listed(uploads, { due, times: `id,handed_in\nann,${date}\nbob,2026-11-10 23:59` })).toEqual(expected)
-  })
-
-  it('gets one entry if many students have one', async () => {
-    const ids = ['ann', 'bob', 'cem', 'dan']
-    const times = ['id,handed_in', ...ids.map((id) => `${id},2026-11-10`)].join('\n')
-    const files = Object.fromEntries(ids.map((id) => [`${id}/gossip.ts`, strong]))
-    const output = await new WeekRuns().week(files, { due: '2026-11-10 18:00', times })
-    expect(reviewsIn(output)).toHaveLength(1)
-    expect(output).toContain('\n    these students need the same check: bob, cem, dan\n')
   })
 })
 
 describe("a form's responses", () => {
   const uploads = { 'gossip - ann.ts': onTime(weak), 'gossip (1) - ann.ts': strong, 'gossip - bob.ts': strong }
 
-  it('list a late student who has another version, with a cell that grades it', async () => {
+  it('raise a question for a late student who has another version, with a cell that grades it', async () => {
     const runs = new WeekRuns()
     const output = await runs.week(uploads, { times: 'id,handed_in\nann,2026-11-18 10:00\nbob,2026-11-18 10:00' })
-    expect(reviewsIn(output)).toEqual([expect.stringMatching(/^ann: .* it has several versions of this lab/)])
+    expect(askedIn(output)).toEqual([expect.stringMatching(/^ann: .* it has several versions of this lab/)])
     const [cell] = /(?<=such as )\S+/.exec(output)!
     await runs.week({}, { times: `id,handed_in,submission\nann,2026-11-09 12:00,${cell}\nbob,2026-11-18 10:00,` })
     expect(runs.weekScores.slice(0, 2)).toEqual(['10', '5'])
@@ -57,13 +48,13 @@ describe("a form's responses", () => {
     expect(runs.weekScores[0]).toBe('10')
   })
 
-  it('list a late student who also has an earlier row, but nobody who is on time', async () => {
+  it('raise a question for a late student who also has an earlier row, but for nobody who is on time', async () => {
     const times = 'id,handed_in\nann,2026-11-08 10:00\nann,2026-11-09 10:00\nbob,2026-11-12 10:00\nbob,2026-11-09 10:00'
     expect(await listed(uploads, { times })).toEqual(['bob'])
   })
 })
 
-it("lists code that goes by its file date because a report took the student's late time", async () => {
+it("asks about code that goes by its file date because a report took the student's late time", async () => {
   const uploads = Object.fromEntries(
     ['ann', 'bob'].flatMap((id) => [
       [`${id}/gossip.ts`, onTime(gossipWith(...gossip.tasks.map((task) => task.id)))],
@@ -72,17 +63,9 @@ it("lists code that goes by its file date because a report took the student's la
   )
   const runs = new WeekRuns()
   const output = await runs.week(uploads, { times: 'id,handed_in\nann,2026-11-12 10:00\nbob,2026-11-10 10:00' })
-  expect(reviewsIn(output)).toEqual([
+  expect(askedIn(output)).toEqual([
     'ann: "ann" counts as submitted at its file date, 2026-11-09 12:00 UTC, but the roster has 2026-11-12 10:00 UTC for ann, which would cost points',
   ])
   await runs.gradeFile(undefined, { setTime: /(?<=--set-time )\w+=\S+/.exec(output)![0] })
   expect(runs.weekScores.slice(0, 2)).toEqual(['80', '100'])
-})
-
-it("lists a Gradescope partner who lacks the other's extension", async () => {
-  const time = '2026-11-12 10:00:00 Z'
-  const uploads = gradescope([strong, ['ann', 'bob'], time], [strong, ['cem'], time])
-  expect(reviewsIn(await new WeekRuns().week(uploads, { entry: 'extensions: { ann: 3 days }' }))).toEqual([
-    'bob: ann, who shares an upload with this student, has 25 points, with a later deadline',
-  ])
 })

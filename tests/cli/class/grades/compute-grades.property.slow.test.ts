@@ -4,8 +4,10 @@ import { parse } from 'csv-parse/sync'
 import { expect, it } from 'vitest'
 import { createSeedLookup } from '../../../../cli/class/assigned-seeds.ts'
 import { computeGrades, type ClassGrades } from '../../../../cli/class/grades/compute-grades.ts'
-import { fillSheet } from '../../../../cli/class/outputs/fill-sheet.ts'
+import { emptyHistory } from '../../../../cli/class/history/history.ts'
 import { gradebookCsv } from '../../../../cli/class/outputs/gradebook.ts'
+import { makeImport } from '../../../../cli/class/outputs/import-file.ts'
+import { PlatformExport } from '../../../../cli/class/outputs/platform-export.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
 import type { Student } from '../../../../cli/class/roster/student.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
@@ -51,8 +53,20 @@ const randomClass = fc.record({
 })
 type Class = typeof randomClass extends fc.Arbitrary<infer Value> ? Value : never
 
+/** Chance rarely gives a student whose only work earns nothing. */
+const classWithZero: Class = {
+  roster: ids.map((id) => studentOf(id)),
+  uploads: [
+    { name: 'upload 0', owner: 'ann', at: due, passed: [[], null] },
+    { name: 'upload 1', owner: 'bob', at: due + 1, passed: [null, manifests[1].tasks] },
+  ],
+  manual: [],
+  late: { share: 0.1, unit: hourMs, most: 1 },
+}
+
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
-const forAllClasses = (check: (course: Class) => void): void => fc.assert(fc.property(randomClass, check), cases(40))
+const forAllClasses = (check: (course: Class) => void): void =>
+  fc.assert(fc.property(randomClass, check), { ...cases(40), examples: [[classWithZero]] })
 
 function termsFor({ roster, uploads, late }: Class) {
   const owners = uploads.map(({ name, owner }) => [name, [owner]] as const)
@@ -140,9 +154,9 @@ it("the order of the roster, the uploads, and the manual grades doesn't matter",
   })
 })
 
-it('an upload that loses to a better one needs no review', () => {
+it('an upload that loses to a better one raises neither a question nor a note', () => {
   forAllClasses((course) => {
-    expect(grade(course).reviews).toEqual([])
+    expect(grade({ ...course, manual: [] }).messages).toEqual([])
   })
 })
 
@@ -189,12 +203,18 @@ it("a platform's gradebook gets each lab's score after the penalty, scaled to th
   const { sheet } = parseRoster([header, ...ids.map((id) => `${id},${id},${id},1,,`)].join('\n'), 'canvas.csv')
   const chosen = withTargets(sheet!, '03-gossip', '04-partitions')
   forAllClasses((course) => {
-    const [, ...rows] = parse<Record<string, string>>(fillSheet(chosen, grade(course).all), { columns: true })
-    for (const student of course.roster) {
-      const [gossip, partitions] = expectedLabs(course, student)
-      const cells = rows.find(({ ID }) => ID === student.id) ?? {}
-      expect(Number(cells['Gossip (7)'] ?? 0)).toBeCloseTo(gossip!.score / 5, 1)
-      expect(Number(cells['Partitions (8)'] ?? 0)).toBeCloseTo(partitions!.score / 2, 1)
-    }
+    const term = { settings: termsFor(course), assignments: [], labSubmissions: [], history: emptyHistory }
+    const platform = new PlatformExport(term)
+    platform.addLabs(chosen, grade(course))
+    const { text } = makeImport(platform.sheets[0], { exported: new Map(), isWithheld: () => false, zone: undefined })
+    const [, ...rows] = parse(text, { columns: true, cast: true })
+    // Work that earns 0 gets a 0, but a missing lab's cell stays empty, and a student without any has no row.
+    const expectedRows = course.roster.flatMap((student) => {
+      const cells = expectedLabs(course, student).map(({ score, versions, manual }, i) =>
+        versions.length === 0 && manual === undefined ? '' : rounded(score / [5, 2][i]),
+      )
+      return cells.every((cell) => cell === '') ? [] : [[student.id, ...cells]]
+    })
+    expect(rows.map((each) => [each.ID, each['Gossip (7)'], each['Partitions (8)']])).toEqual(expectedRows)
   })
 })

@@ -12,17 +12,16 @@ const uploads = {
 }
 
 test.each([
-  ['other absent starter good', false, 'good', true],
-  ['oversized good', false, 'good', true],
-  ['oversized unclear', false, 'oversized', true],
-  ['oversized starter', false, 'oversized', true],
-  ['unclear good', false, 'unclear', false],
-  ['unclear good', true, 'good', true],
-  ['starter unclear', true, 'unclear', false],
-  ['absent starter', false, 'starter', false],
-])('of the uploads "%s", newest first and with anyway=%s, %s counts', (names, anyway, expected, isWork) => {
+  ['other absent starter good', 'good', true],
+  ['oversized good', 'good', true],
+  ['oversized unclear', 'oversized', true],
+  ['oversized starter', 'oversized', true],
+  ['unclear good', 'good', true],
+  ['starter unclear', 'unclear', false],
+  ['absent starter', 'starter', false],
+])('of the uploads "%s", newest first, %s counts', (names, expected, isWork) => {
   const all = names.split(' ').map((name) => uploads[name])
-  expect(countedWork('a', all, { anyway })).toEqual({ lab: 'a', labSubmission: uploads[expected], isWork })
+  expect(countedWork('a', all)).toEqual({ lab: 'a', labSubmission: uploads[expected], isWork })
 })
 
 test('a challenge is dated by its upload, or else by its own file', () => {

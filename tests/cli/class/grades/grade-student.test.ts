@@ -42,15 +42,16 @@ it("counts the newest of a student's own earlier versions that beat their late r
   })
 })
 
-it('counts the upload that the roster selects, and lists a better one for review', () => {
-  const assignment = labAssignment('week', labs, { settings: { roster: [studentOf('ann', { submission: 'ann a' })] } })
+it('counts the upload that the roster selects, and notes a better one', () => {
+  const roster = [studentOf('ann', { submission: 'ann a' })]
+  const assignment = labAssignment('week', labs, { settings: { roster } })
   const { grades } = gradeTerm(
     [assignment],
-    [work('ann a', gossip, { points: 40 }), work('ann b', gossip, { points: 90 })],
+    [work('ann a', gossip, { points: 40, owners: roster }), work('ann b', gossip, { points: 90 })],
   )
   expect(grades.all[0].score).toBe(40)
   expect(grades.all[0].submission).toBe('ann a')
-  expect(grades.reviews).toMatchObject([{ reasons: [expect.stringContaining('earns 90 points')] }])
+  expect(grades.messages).toMatchObject([{ details: ['"ann b" earns 90 points for 03-gossip'] }])
 })
 
 it('takes the medal from the newest attempt at the challenge, and the points from the best work', () => {
@@ -64,8 +65,8 @@ it('takes the medal from the newest attempt at the challenge, and the points fro
 it('withholds the grade for an ambiguous upload until that lab has a manual grade', () => {
   const submitted = ['ann', 'bob'].flatMap((id) => [work(id, gossip, unclear), work(id, partitions, { points: 20.2 })])
   const [ann, bob] = gradeTerm([week], submitted, { manualGrades: [manualGrade('bob', gossip, 10.1)] }).grades.all
-  expect(ann).toMatchObject({ score: null, question: '03-gossip: two files', unclearLabs: [gossip] })
-  expect(bob).toMatchObject({ points: 30.3, score: 30.3, question: undefined })
+  expect(ann).toMatchObject({ score: null, parts: [{ score: null }, { score: 20.2 }] })
+  expect(bob).toMatchObject({ points: 30.3, score: 30.3 })
 })
 
 describe('an excused student', () => {
@@ -79,8 +80,8 @@ describe('an excused student', () => {
   })
 
   it('raises no question for the instructor', () => {
-    const { grades } = gradeTerm([excusedWeek], [work('ann', gossip, unclear), work('bob', gossip, unclear)])
-    expect(grades.all.map(({ question }) => question)).toEqual([undefined, '03-gossip: two files'])
+    const { messages } = gradeTerm([excusedWeek], [work('ann', gossip, unclear), work('bob', gossip, unclear)])
+    expect(messages.map(({ student }) => student.id)).toEqual(['bob'])
   })
 
   it('still sees the points for their work or their manual grade', () => {

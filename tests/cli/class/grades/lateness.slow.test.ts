@@ -5,7 +5,12 @@ import { gossipWith, type OptionOverrides, type Files } from '../../support/grad
 
 const worth10 = gossipWith('deliver')
 const worth15 = 'merge'
-const dueOn = (day: number): OptionOverrides => ({ labs: undefined, due: `2026-12-${day}`, late: '10%/day' })
+const dueOn = (day: number): OptionOverrides => ({
+  labs: undefined,
+  due: `2026-12-${day}`,
+  late: '10%/day',
+  timeZone: 'UTC',
+})
 const onDay = (day: number, text: string): Files[string] => ({ text, time: Date.UTC(2026, 11, day) })
 
 /** Ann submits on the given day of December, and Bob one day later. */

@@ -28,8 +28,7 @@ const ann = (more: Partial<LabSubmission> = {}): LabSubmission => labSubmissionO
 it.each<[what: string, labSubmissions: LabSubmission[], options: Case, remarks: (string | RegExp)[]]>([
   ['has nothing unusual', [ann()], {}, []],
   ['is not graded yet', [ann()], { verdicts: null }, ['03-gossip: not graded yet']],
-  ['has no file', [ann(absent)], { verdicts: null }, ['no grade yet: 03-gossip: no file']],
-  ['has no file, with --anyway', [ann(absent)], { anyway: true, verdicts: all('missing') }, ['03-gossip: no file']],
+  ['has no file', [ann(absent)], { verdicts: all('missing') }, ['03-gossip: no file']],
   [
     'contains only starter code',
     [ann(untouched), ann({ ...absent, lab: 'next' })],

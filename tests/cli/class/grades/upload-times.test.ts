@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { findOwnership, type Ownership } from '../../../../cli/class/grades/ownership.ts'
-import { labTimes, newestFirst, submissionTimes, uploadOrder } from '../../../../cli/class/grades/upload-times.ts'
+import { labTimes, newestFirst, submissionTimes } from '../../../../cli/class/grades/upload-times.ts'
 import type { Student } from '../../../../cli/class/roster/student.ts'
 import type { LabSubmission } from '../../../../cli/class/submissions/lab-submission.ts'
 import { labSubmissionOf, studentOf } from '../../support/class-data.ts'
@@ -19,44 +19,41 @@ function assign(uploads: LabSubmission[], { ann, bob }: Rows = {}): Ownership {
   return findOwnership({ owners }, names, [studentOf('ann', ann), studentOf('bob', bob)])
 }
 
-describe('uploadOrder', () => {
-  /** Compares the uploads in both directions, and returns the names that come out newer. */
-  function findNewer(first: LabSubmission, second: LabSubmission, rows?: Rows): string[] {
-    const order = uploadOrder([first, second], assign([first, second], rows))
-    const names = [first.submission, second.submission]
-    return names.filter((name, i) => order(name, names[1 - i]!) > 0)
+describe('newestFirst', () => {
+  function findNewest(first: LabSubmission, second: LabSubmission, rows?: Rows): string {
+    const compare = newestFirst([first, second], assign([first, second], rows))
+    return [first.submission, second.submission].sort(compare)[0]!
   }
 
+  // The fallback would choose "ann b", by its name.
   it.each([
-    ['platform times 1 ms apart', ['ann a'], uploaded('ann a', 2), uploaded('ann b', 1)],
-    ['file dates a minute apart', ['ann a'], written('ann a', 60_001), written('ann b', 1)],
-    ['file dates under a minute apart', [], written('ann a', 60_000), written('ann b', 1)],
-    ['a platform time and a file date', [], uploaded('ann a', 900_000), written('ann b', 1)],
-    ['only one time', [], uploaded('ann a', 900_000), labSubmissionOf('ann b')],
-  ])('given %s, the newer upload is %j', (_, newer, first, second) => {
-    expect(findNewer(first, second)).toEqual(newer)
+    ['platform times 1 ms apart', uploaded('ann a', 2), uploaded('ann b', 1)],
+    ['file dates a minute apart', written('ann a', 60_001), written('ann b', 1)],
+  ])('goes by %s', (_, first, second) => {
+    expect(findNewest(first, second)).toBe('ann a')
   })
 
+  // The fallback would choose the first, by its date.
   it.each([
-    ['ann-2', 'ann-10', ['ann-10']],
-    ['ann', 'ann (1).ZIP', ['ann (1).ZIP']],
-    ['ann(9)', 'ann (10)', ['ann (10)']],
-    ['ann (1) lab', 'ann (1) lab (1)', ['ann (1) lab (1)']],
-    ['ann-1-2', 'ann-2-1', []],
-    ['ann-1', 'ann-2-final', []],
-    ['ann-1', 'ann-2(0)(1)', []],
-  ])('if "%s" and "%s" have the same file date, the newer is %j', (first, second, newer) => {
-    expect(findNewer(written(first, 1), written(second, 1))).toEqual(newer)
+    ['ann-2', 'ann-10', 'ann-10'],
+    ['ann', 'ann (1).ZIP', 'ann (1).ZIP'],
+    ['ann(9)', 'ann (10)', 'ann (10)'],
+    ['ann (1) lab', 'ann (1) lab (1)', 'ann (1) lab (1)'],
+    ['ann-1-2', 'ann-2-1', 'ann-1-2'],
+    ['ann-1', 'ann-2-final', 'ann-1'],
+    ['ann-1', 'ann-2(0)(1)', 'ann-1'],
+  ])('if the file dates of "%s" and "%s" are under a minute apart, takes "%s"', (first, second, newest) => {
+    expect(findNewest(written(first, 60_000), written(second, 1))).toBe(newest)
   })
 
   it("prefers the upload that the roster selects to the same student's newer one", () => {
-    expect(findNewer(uploaded('ann', 1), uploaded('ann+bob', 2), { ann: { submission: 'ann' } })).toEqual(['ann'])
+    expect(findNewest(uploaded('ann', 1), uploaded('ann+bob', 2), { ann: { submission: 'ann' } })).toBe('ann')
   })
 
   it("orders two students' uploads by their roster times, and uses a selection only to break a tie", () => {
     const ann = { submission: 'ann', handedIn: 5 }
-    expect(findNewer(uploaded('ann', 2), uploaded('bob', 1), { ann, bob: { handedIn: 6 } })).toEqual(['bob'])
-    expect(findNewer(uploaded('ann', 1), uploaded('bob', 2), { ann, bob: { handedIn: 5 } })).toEqual(['ann'])
+    expect(findNewest(uploaded('ann', 2), uploaded('bob', 1), { ann, bob: { handedIn: 6 } })).toBe('bob')
+    expect(findNewest(uploaded('ann', 1), uploaded('bob', 2), { ann, bob: { handedIn: 5 } })).toBe('ann')
   })
 })
 

@@ -5,6 +5,7 @@ import { withdraw } from '../../../../cli/class/withdraw.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { pageText } from '../../support/page-text.ts'
+import { answer } from '../../support/platform-class.ts'
 
 const onTime = '2026-11-09 10:00'
 const late = '2026-11-13 10:00'
@@ -14,7 +15,7 @@ const worksheet = (time: string, cell = '', participant = 502): string =>
   'Identifier,Full name,Email address,Status,Grade,Last modified (submission),Last modified (grade),handed_in\n' +
   `Participant ${participant},Ann Ash,ann@example.org,Submitted for grading,,${time},-,${cell}`
 const printedTime = ({ output }): string => /--set-time (\S+)/.exec(output)[1]
-const reasonsIn = ({ output }): string[] => output.match(/(?<=^ {4})\S.*/gm) ?? []
+const reasonsIn = ({ output }): string[] => output.match(/(?<=^ +Ann Ash \(1001\): |^ {4}|^ {6,7})\S.*/gm) ?? []
 
 /** Ann's code earns 25 points on time, and 17.5 when it's three days late. */
 class Week {
@@ -50,13 +51,10 @@ it.each(['week', '03-gossip:Ann Ash'])(
       exitCode: 0,
       score: '25',
       remarks: `03-gossip: earlier work counts, as submitted at ${onTime} UTC, but the latest files alone would give 17.5 points`,
-      output: expect.stringContaining('grade again with --reset-times 03-gossip:1001'),
+      output: expect.stringContaining(`is stored as submitted at ${onTime} UTC, but the files say ${late} UTC`),
     })
-    expect((await week.grade(worksheet(late), { resetTimes })).output).toContain('the grade went down from 25')
-    expect(await week.grade(worksheet(late))).toMatchObject({
-      score: '17.5',
-      output: expect.not.stringContaining('review'),
-    })
+    expect((await week.grade(worksheet(late), { resetTimes })).output).toContain('25 → 17.5')
+    expect(await week.grade(worksheet(late))).toMatchObject({ exitCode: 0, score: '17.5' })
   },
 )
 
@@ -68,8 +66,9 @@ it.each(['none', { rate: '10%/day' }])('reports replaced code until it is withdr
   expect([result.exitCode, result.score, ...reasonsIn(result)]).toEqual([
     0,
     '25',
-    "today's files alone would give 10 points instead of 25",
+    "03-gossip: today's files alone would give 10 points instead of 25",
     `upload ${upload} is stored as submitted at ${onTime} UTC, and other work has taken its place in today's files, which have no newer time`,
+    `if upload ${upload} is the wrong file, withdraw it, which can lower the grade:`,
     `npx peerlab class withdraw 1001 03-gossip --upload ${upload} --out "${week.runs.out}"`,
   ])
   await week.runs.run((context) => withdraw(context, { student: '1001', upload, out: week.runs.out }))
@@ -85,10 +84,8 @@ it.each(['726dd1ba', 'a2c67538'])(
     const results = []
     for (const time of ['2026-11-19 10:00', onTime, onTime])
       results.push(await week.grade(typed(late), { setTime: `${id}=${time}` }))
-    expect(
-      results.map((each) => [each.score, / It [^.]*/.exec(each.output)[0], ...reasonsIn(each).slice(0, 1)]),
-    ).toEqual([
-      ['17.5', ` It was ${onTime} UTC, 10 days earlier`, 'the grade went down from 20'],
+    expect(results.map((each) => [each.score, / It [^.]*/.exec(each.output)[0]])).toEqual([
+      ['17.5', ` It was ${onTime} UTC, 10 days earlier`],
       ['20', ' It was 2026-11-19 10:00 UTC, 10 days later'],
       ['20', ' It had that time, which is now confirmed'],
     ])
@@ -101,7 +98,7 @@ it.each(['726dd1ba', 'a2c67538'])(
   },
 )
 
-it('reports a time that is later than the run that read the file, even after that time has passed', async () => {
+it('asks about a time that is later than the run that read the file, even after that time has passed', async () => {
   const week = new Week().download('1001/gossip.ts')
   const results = [await week.grade(typed(late), { asOf: '2026-11-11' }), await week.grade(typed(late))]
   const reason = `"1001" counts as submitted at ${late} UTC, but Peerlab had read it by 2026-11-11 23:59 UTC`
@@ -112,13 +109,12 @@ it.each([
   [`id,handed_in,extension\n1001,${late},`, {}, true],
   [`id,handed_in,extension\n1001,${late},`, { 1001: '3 days' }, false],
   [typed(late), {}, false],
-])('compares an extension with the later roster %j, given the extensions %j', async (times, extensions, isListed) => {
+])('compares an extension with the later roster %j, given the extensions %j', async (times, extensions, isAsked) => {
   const week = new Week({ submissions: ['first', 'in'], roster: ['first.csv', 'times.csv'], extensions })
   cpSync(week.download('1001/gossip.ts').runs.path('in'), week.runs.path('first'), { recursive: true })
   writeFiles(week.runs.path(''), { 'first.csv': `id,handed_in,extension\n1001,${late},5 days` })
-  const reason =
-    'the extension in first.csv counts, but the earlier deadline in times.csv would give 17.5 points instead of 25'
-  expect(reasonsIn(await week.grade(times))[0]).toBe(isListed ? reason : undefined)
+  const reason = "the extension in first.csv counts, but times.csv doesn't have it"
+  expect(reasonsIn(await week.grade(times))[0]).toBe(isAsked ? reason : undefined)
 })
 
 it('keeps the time of an overwritten version in a reset', async () => {
@@ -128,13 +124,18 @@ it('keeps the time of an overwritten version in a reset', async () => {
   expect(await week.grade(worksheet(late), { resetTimes: 'week' })).toMatchObject({ score: '20' })
 })
 
-it.each([
-  ['applies a typed time over a remembered one', [worksheet(onTime), worksheet(late), worksheet(late, late)]],
-  ['takes back a typed time when its cell is cleared', [worksheet(late, onTime), worksheet(late)]],
-])('%s', async (_, sheets) => {
+it('applies a typed time over a remembered one, once the instructor confirms it', async () => {
   const week = new Week().download(moodleFile)
-  for (const sheet of sheets.slice(0, -1)) await week.grade(sheet)
-  expect(await week.grade(sheets.at(-1))).toMatchObject({ score: '17.5' })
+  for (const time of [onTime, late]) await week.grade(worksheet(time))
+  const asked = await week.grade(worksheet(late, late))
+  await answer(week.runs, asked, 'keep')
+  expect([asked.score, (await week.grade(worksheet(late, late))).score]).toEqual(['', '17.5'])
+})
+
+it('takes back a typed time when its cell is cleared', async () => {
+  const week = new Week().download(moodleFile)
+  await week.grade(worksheet(late, onTime))
+  expect(await week.grade(worksheet(late))).toMatchObject({ score: '17.5' })
 })
 
 it.each([
@@ -146,41 +147,33 @@ it.each([
   expect((await week.grade(sheet)).output.includes('=2026-11-09T10:00')).toBe(isOffered)
 })
 
-it('reports a late time for code whose file date was on time', async () => {
+it('asks about a late time for code whose file date was on time', async () => {
   const week = new Week().download('1001/gossip.ts')
   utimesSync(week.runs.path('in/1001/gossip.ts'), 0, new Date(`${onTime}Z`))
   await week.grade(typed(''), { anyway: true })
-  expect((await week.grade(typed(late))).output).toContain(`the same code had a file date of ${onTime} UTC`)
+  expect((await week.grade(typed(late))).output).toContain(`an earlier run had it with a file date of ${onTime} UTC`)
 })
 
-it('reports an overwritten version that would earn more if its file date were earlier', async () => {
+it('asks about an overwritten version that would earn more if its file date were earlier', async () => {
   const week = new Week().download('1001/gossip.ts')
   utimesSync(week.runs.path('in/1001/gossip.ts'), 0, new Date(`${late}Z`))
   await week.grade(typed(''), { anyway: true })
   const result = await week.download('1001/gossip.ts', 'deliver once').grade(typed(onTime))
   expect(reasonsIn(result)).toEqual([
-    `an overwritten version of "1001" would earn more, but counts as submitted at ${late} UTC (a file date)`,
-    `if it was submitted earlier, grade again with --set-time ${printedTime(result)}`,
+    `"1001" counts as submitted at ${late} UTC (a file date), but it has been overwritten since, and would earn more if it was earlier`,
+    `to correct that time, grade again with --set-time ${printedTime(result)}`,
   ])
 })
 
-it("reports a stored time that can't be checked, because the files have another upload's", async () => {
+it("asks about a stored time that can't be checked, because the files have another upload's", async () => {
   const week = new Week()
   await week.download('1001/gossip.ts', 'deliver').grade(typed('2026-11-08 10:00'))
   await week.download('1001/gossip.ts').grade(typed(onTime))
   const result = await week.download('1001/gossip.ts', 'spread once').grade(typed('2026-11-08 10:00'))
   expect(reasonsIn(result)).toEqual([
-    `"1001" counts as submitted at ${onTime} UTC, as recorded earlier, but the files say 2026-11-08 10:00 UTC`,
-    `to correct or confirm that time, grade again with --set-time ${printedTime(result)}`,
+    `"1001" counts as submitted at ${onTime} UTC, but the files say 2026-11-08 10:00 UTC`,
+    `to correct that time, grade again with --set-time ${printedTime(result)}`,
   ])
-})
-
-it('keeps a time on the review list when other grades are imported', async () => {
-  const week = new Week().download(moodleFile)
-  for (const time of [onTime, late]) await week.grade(worksheet(time))
-  writeFiles(week.runs.path(''), { 'talk.csv': 'id,grade\n1001,7' })
-  const { output } = await week.grade(worksheet(late), {}, { talk: { grades: 'talk.csv', outOf: 10 } })
-  expect(output).toContain('A resubmission would explain 1 grade:')
 })
 
 it('takes back a cleared time after its upload has left the download', async () => {
@@ -197,7 +190,7 @@ it('says to clear the "submission" cell if it rules out a better upload', async 
   const chosen = (time: string): string => `id,handed_in,submission\n1001,${time},ashann_1001`
   await week.download('ashann_1001_7_gossip.ts', 'deliver').grade(chosen(onTime))
   const { output } = await week.download('ashann_LATE_1001_8_gossip.ts').grade(chosen(late))
-  expect(output).toContain(`To count the best upload, clear the roster's "submission" cell for 1001`)
+  expect(output).toContain('To count it, clear that cell. Ann Ash (1001): "ashann_LATE_1001" earns 17.5 points')
   expect(await week.grade(typed(late))).toMatchObject({ score: '17.5' })
 })
 
@@ -213,7 +206,10 @@ it('refuses a time for a late file on Canvas that is before an on-time upload, u
   week.download('ashann_LATE_1001_8_gossip.ts')
   await expect(week.grade(typed('2026-11-01'))).rejects.toThrow('Canvas marks these submissions as late')
   await week.grade(typed('2026-11-01'), { anyway: true })
-  expect((await week.grade(typed('2026-11-01'))).output).toContain('Canvas marks "ashann_LATE_1001" as late')
+  expect(await week.grade(typed('2026-11-01'))).toMatchObject({
+    score: '',
+    output: expect.stringContaining('but Canvas marks it as late'),
+  })
 })
 
 it("names the option that applies a typed time if the download's own is later", async () => {

@@ -39,11 +39,11 @@ function follow(files: string[], { isLegacy = false, hasGrades = true, forgets =
     manualGrades: [...(hasGrades ? grades : []), { student: 'ann', lab: '03-gossip', points: 2 }],
     history: {
       ...emptyHistory,
-      students: [['ann', { ...history, loweredFrom: history.labScores }]],
+      students: [['ann', { ...history, answers: first.map(({ name }) => ({ grade: name, facts: name })) }]],
       formerStudents: [{ student: studentOf('cem'), manualGrades: hasGrades ? grades : [], history }],
     },
   }
-  let remarks
+  let notes
   for (const declared of files.slice(1).map(declare)) {
     const followed = followAssignments(earlier, declared, {
       out,
@@ -55,9 +55,9 @@ function follow(files: string[], { isLegacy = false, hasGrades = true, forgets =
       scores: each.mightBe ? null : declared[i].scores,
     }))
     earlier = { ...followed.earlier, assignments }
-    remarks = followed.remarks
+    notes = followed.messages.map(({ text }) => text)
   }
-  return { ...earlier, remarks }
+  return { ...earlier, notes }
 }
 
 /** For each assignment, returns the first name of the one whose grade it has, `new`, or its candidates and a `?`. */
@@ -158,7 +158,7 @@ it('asks nothing about an assignment without sheets or manual grades', () => {
   expect(follow(['a a.csv=12; b b.csv=12', 'c c.csv=12'], { hasGrades: false })).toMatchObject({
     assignments: [{ earlierNames: ['a'] }],
     history: { removedAssignments: [] },
-    remarks: [],
+    notes: [],
   })
   expect(verdicts([graded, retake], { hasGrades: false })).toBe('a?')
 })
@@ -169,10 +169,14 @@ it('leaves sheets in their directory, and gives a new exam one that no other exa
   expect(assignments[1].earlierNames).toEqual(['c', 'a'])
 })
 
-it('moves the grade history and the grades of former students along, and drops those of a replaced name', () => {
+it('moves the grade history, the answers, and the grades of former students along, and drops those of a replaced name', () => {
   const { history } = follow(['a a.csv=12; b b.csv=34', 'b a.csv=12'])
   const scores = { '03-gossip': 5, b: 0, 'b (removed)': 1 }
-  expect(history.students).toEqual([['ann', { labScores: scores, loweredFrom: scores, exported: [] }]])
+  const answers = [
+    { grade: 'b', facts: 'a' },
+    { grade: 'b (removed)', facts: 'b' },
+  ]
+  expect(history.students).toEqual([['ann', { labScores: scores, answers, exported: [] }]])
   expect(history.formerStudents[0].history.labScores).toEqual(scores)
   expect(history.formerStudents[0].manualGrades.map(({ lab }) => lab)).toEqual(['b', 'b (removed)'])
   const [[, { labScores }]] = follow(['a a.csv=12; b b.csv=34', 'b a.csv=12'], { hasGrades: false }).history.students
@@ -187,8 +191,8 @@ it.each([
     ['a a.csv=12; b b.csv', 'c a.csv=12'],
     ['c: Keeping the manual grades of "a".', `"b", so its manual grades don't count: ann (1).`],
   ],
-])('reports what became of the records in %j', (files, remarks) => {
-  expect(follow(files).remarks).toEqual(remarks.map((text) => expect.stringContaining(text)))
+])('reports what became of the records in %j', (files, notes) => {
+  expect(follow(files).notes).toEqual(notes.map((text) => expect.stringContaining(text)))
 })
 
 it('rejects a former name that no assignment of the same kind had, and lists the choices', () => {

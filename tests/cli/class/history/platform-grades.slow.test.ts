@@ -2,13 +2,14 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
+import { writeFiles } from '../../support/class.ts'
 import { gossipWith } from '../../support/graded-class.ts'
 
 const worth10 = { 'Ann Ash/gossip.ts': gossipWith('deliver') }
 const worth25 = { 'Ann Ash/gossip.ts': gossipWith('deliver', 'spread') }
 
-const moodle = (grade: string, comment = ''): string =>
-  `Identifier,Full name,Grade,Maximum grade,Last modified (grade),Feedback comments\nParticipant 1,Ann Ash,"${grade}",100.00,-,"${comment}"\n`
+const moodle = (grade: string): string =>
+  `Identifier,Full name,Grade,Maximum grade,Last modified (grade)\nParticipant 1,Ann Ash,"${grade}",100.00,${grade === '' ? '-' : '2026-01-05 10:00'}\n`
 
 describe.each<[string, string, (grade: string) => string]>([
   ['moodle', 'Grade', moodle],
@@ -37,19 +38,20 @@ describe.each<[string, string, (grade: string) => string]>([
     runs.setRoster(rosterWith('10,00'))
     const { output } = await runs.grade('all', worth25)
     expect(exported(runs)).toEqual(['25'])
-    expect(output).toMatch(/on the platform:\n.*: 10 → 25\n/)
+    expect(output).toMatch(/on the platform: .*: 10 → 25\n/)
   })
 
   it("keeps the instructor's grade unless --replace-grades is given", async () => {
-    const runs = new ClassRuns(rosterWith('0.00'))
+    const runs = new ClassRuns(rosterWith('5.00'))
     const result = await runs.grade('all', worth10)
     expect(exported(runs)).toEqual([])
-    expect(changesIn(result)).toEqual([])
-    expect(result.output).toContain(": 0 (Peerlab's grade is 10)")
-    expect(changesIn(await runs.grade('all', {}, { replaceGrades: true }))).toEqual([
+    expect([result.exitCode, ...Object.values(runs.scores)]).toEqual([0, '5'])
+    expect(result.output).toContain(": 5 instead of Peerlab's 10")
+    const replaced = await runs.grade('all', {}, { replaceGrades: true })
+    expect(changesIn(replaced).filter((line) => !line.includes('→ Import'))).toEqual([
       // The change is listed once for gradebook.csv and once for the platform's import file.
-      expect.stringMatching(/: 0 → 10$/),
-      expect.stringMatching(/: 0 → 10$/),
+      expect.stringMatching(/: 5 → 10$/),
+      expect.stringMatching(/: 5 → 10$/),
     ])
     expect(exported(runs)).toEqual(['10'])
   })
@@ -79,7 +81,7 @@ it('grading keeps a platform grade that the instructor has reverted to a value t
 })
 
 it.each([
-  ['0.00', '0'],
+  ['1.00', '5'],
   ['7,50', '37.5'],
   ['EX', ''],
 ])("gradebook.csv converts the instructor's %j out of 20 to the score %j", async (entry, score) => {
@@ -92,8 +94,8 @@ it.each([
 it("a grade that the instructor entered is reported as a change only once, and a resubmission doesn't alter it", async () => {
   const runs = new ClassRuns(moodle(''))
   await runs.grade('all', worth10)
-  runs.setRoster(moodle('0'))
-  expect(changesIn(await runs.grade('all'))).toEqual([expect.stringMatching(/: 10 → 0$/)])
+  runs.setRoster(moodle('5'))
+  expect(changesIn(await runs.grade('all'))).toEqual([expect.stringMatching(/: 10 → 5$/)])
   expect(changesIn(await runs.grade('all', worth25))).toEqual([])
 })
 
@@ -113,27 +115,25 @@ it('a column with a generic name such as "Homework" is still updated after Peerl
   expect(runs.column('gradebook-canvas.csv', 'Homework (7)').at(-1)).toBe('25')
 })
 
-it.each([
-  ['next to a grade that we keep', '0', (ours: string) => `Copied. ${ours}`, []],
-  ['that was edited inside our brackets', '10', (ours: string) => ours.replace(']', ', which is fine]'), [undefined]],
-])("doesn't change a feedback comment %s", async (_, grade, edit, comments) => {
-  const runs = new ClassRuns(moodle(''))
-  await runs.grade('first', { 'Ann Ash/gossip_final.ts': gossipWith('deliver') })
-  const comment = edit(runs.column('gradebook-moodle.csv', 'Feedback comments')[0]!)
-  runs.setRoster(moodle(grade, comment))
-  await runs.grade('next', worth25)
-  expect(runs.column('gradebook-moodle.csv', 'Feedback comments')).toEqual(comments)
-})
-
 it.each(['Scale', 'Skala'])(
   'writes no points to a Moodle worksheet that is graded on a scale, as shown by the column "%s"',
   async (name) => {
     const runs = new ClassRuns(moodle('').replace('Maximum grade', name).replace('100.00', '"3\n2\n1"'))
-    expect(await runs.grade('all', worth10)).toMatchObject({
-      exitCode: 1,
-      output: expect.stringContaining("can't take points"),
-    })
+    expect((await runs.grade('all', worth10)).output).toContain("uses a scale, so there's no file to import")
     expect(existsSync(join(runs.out, 'gradebook-moodle.csv'))).toBe(false)
     expect(Object.values(runs.scores)).toEqual(['10'])
   },
 )
+
+it('leaves out only the excused lab if an assignment has two', async () => {
+  const runs = new ClassRuns('Student,ID,Section,Lab 3 (1),Lab 4 (2)\nAnn,ann,A,EX,\nBob,bob,A,,\nCem,cem,A,EX,EX')
+  const work = ['ann', 'bob', 'cem'].flatMap((id) => [
+    [`work/${id}/gossip.ts`, gossipWith('deliver', 'spread')],
+    [`work/${id}/store.ts`, "export class AntiEntropy { passes = 'merge' }"],
+  ])
+  writeFiles(runs.path(''), Object.fromEntries(work))
+  await runs.gradeFile(
+    'roster: roster.csv\nassignments:\n  week: { labs: [03-gossip, 04-partitions], submissions: work }',
+  )
+  expect(runs.byId('grade')).toEqual({ ann: '15', bob: '20', cem: '' })
+})

@@ -5,6 +5,7 @@ import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
 import { findUsedFiles } from '../../../../cli/grading/submission/helper-files.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { gossipWith } from '../../support/graded-class.ts'
+import { answer, questionsIn } from '../../support/platform-class.ts'
 
 vi.mock('../../../../cli/grading/submission/helper-files.ts', { spy: true })
 const original = await vi.importActual('../../../../cli/grading/submission/helper-files.ts')
@@ -13,7 +14,7 @@ const onTime = '2026-11-29T10:00Z'
 const late = '2026-12-04T10:00Z'
 const rules = { due: '2026-11-30', late: '10%/day', labs: 'gossip,04-partitions' }
 
-/** Returns Ann's lab scores after the upgrade, and the time in the review list's `--set-time` option. */
+/** Returns Ann's lab scores once every question is answered with `keep`, and the time that `--set-time` was offered with. */
 async function upgrade(helperPath: string, { copiedAt = onTime, setTime = '', handedIn = '', shards = [] }) {
   const runs = new ClassRuns(`id,handed_in\nann,${handedIn}`)
   const filesAt = (date: string) => ({
@@ -31,9 +32,10 @@ async function upgrade(helperPath: string, { copiedAt = onTime, setTime = '', ha
   const folders = shards.map((shard) => runs.path(shard))
   if (folders.length > 0) await runs.run((context) => mergeClasses(context, { folders, out: runs.out }))
   else await runs.grade('in', filesAt(copiedAt), rules)
-  const { output } = await runs.grade('in', {}, rules)
+  const result = await runs.grade('in', {}, rules)
+  for (let i = 0; i < questionsIn(result).length; i++) await answer(runs, result, 'keep', i)
   expect(JSON.stringify(readStoredClass(runs.out))).not.toContain('unrepaired')
-  return [runs.labScores('ann'), /^ {4}.*--set-time \w+=(\S+)/m.exec(output)?.[1]]
+  return [runs.labScores('ann'), /^ {7}.*--set-time \w+=(\S+)/m.exec(result.output)?.[1]]
 }
 
 it.each([
@@ -50,8 +52,8 @@ it.each([
   ["the roster's time", { handedIn: onTime }, [[0, 10], '2026-11-29T10:00:00']],
   ['its first file date', { copiedAt: late }, [[6, 10], 'TIME']],
   ['an earlier time from --set-time', { handedIn: late, setTime: onTime }, [[6, 10], '2026-11-29T10:00:00']],
-  ['a later time from --set-time', { handedIn: onTime, setTime: late }, [[10, 6], '2026-12-04T10:00:00']],
-])("lists a zero with %s for review if the stored hash doesn't cover the helper", async (_, times, expected) => {
+  ['a later time from --set-time', { handedIn: onTime, setTime: late }, [[10, 6], 'TIME']],
+])("asks about a zero with %s if the stored hash doesn't cover the helper", async (_, times, expected) => {
   expect(await upgrade('utils.ts', times)).toEqual(expected)
 })
 

@@ -13,10 +13,7 @@ let out: string
 beforeEach(() => void (out = createTempDir()))
 
 describe('ClassState', () => {
-  const foreign =
-    "wasn't created by Peerlab.\n" +
-    describeRecovery('/no-backups/class.sqlite') +
-    '\nTo start over, move this file and any journal out of the way, or choose another directory with --out.'
+  const foreign = `wasn't created by Peerlab.\n${describeRecovery('/no-backups/class.sqlite')}`
   const newer = 'is from a newer version of Peerlab.\nUpdate Peerlab, and run this command again.'
   it.each([
     ["has another application's tables", 'CREATE TABLE own (a)'],
@@ -35,8 +32,8 @@ describe('ClassState', () => {
   it('finds the paths again after the class has moved, and leaves other text alone', () => {
     const termIn = (home: string) => {
       const [classFile, input, download] = ['class.yaml', 'a (1).csv', 'week'].map((name) => join(out, home, name))
-      const summary = [`${input}, line 2: a\0b`, `--out ${join(out, home, 'grades')}`]
-      const settings = settingsOf({ classFile, inputs: [input], summary })
+      const messages = [{ text: `${input}, line 2: a\0b` }, { text: `--out ${join(out, home, 'grades')}` }]
+      const settings = settingsOf({ classFile, inputs: [input], messages })
       const labSubmissions = [labSubmissionOf('ann', { download })]
       return {
         settings,

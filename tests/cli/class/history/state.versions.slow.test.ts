@@ -34,13 +34,13 @@ describe('a lab file with a variant name', () => {
     )
   })
 
-  it('ignores notes and helper files whose names mention the lab', async () => {
+  it("doesn't take notes or helper files whose names mention the lab for its file", async () => {
     const files = {
       'ann/gossip.ts': ann,
       'ann/gossip-types.ts': 'export type Rumor = string',
       'ann/gossip.txt': 'Notes',
     }
-    expect(await graded({ ...files, 'bob/gossip.ts': bob }, plainRoster)).toMatchObject({
+    expect(await graded({ ...files, 'bob/gossip.ts': bob }, plainRoster, { anyway: true })).toMatchObject({
       scores: expectedScores,
       remarks: { 'Ann Ash': '' },
     })
@@ -52,10 +52,9 @@ describe('several versions of a lab file', () => {
     ['Microsoft Teams version directories', 'Version 9/gossip.ts', 'Version 10/gossip.ts'],
     ['dated directories', '2026-11-29-23-59-59/gossip.ts', '2026-11-30-00-10-00/gossip.ts'],
   ])('picks the newest by %s', async (_, older, newer) => {
-    const { scores, remarks } = await graded(
-      { [`ann/${older}`]: bob, [`ann/${newer}`]: ann, 'bob/gossip.ts': bob },
-      plainRoster,
-    )
+    const files = { [`ann/${older}`]: bob, [`ann/${newer}`]: ann, 'bob/gossip.ts': bob }
+    expect((await graded(files, plainRoster)).account).toContain(`${older} may hold work that wasn't graded`)
+    const { scores, remarks } = await graded(files, plainRoster, { anyway: true })
     expect(scores).toEqual(expectedScores)
     expect(remarks['Ann Ash']).toContain(`skipped ${older}, because there's a newer attempt`)
   })

@@ -14,6 +14,7 @@ import { keywordGrader } from '../../support/class.ts'
 import { studentOf } from '../../support/class-data.ts'
 import { changesIn, ClassRuns } from '../../support/class-runs.ts'
 import { gossipWith, type Files } from '../../support/graded-class.ts'
+import { answer } from '../../support/platform-class.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
 const firstRelease = resolve(import.meta.dirname, '../../../released/1ec9040')
@@ -31,7 +32,7 @@ describe('grading a later download', () => {
     const result = await runs.grade('late', late)
     expect(runs.scores).toEqual({ ann: '25', bob: '10', cem: '10' })
     expect(result.output).toContain("this download doesn't contain it: ann, bob (03-gossip)")
-    expect(changesIn(result)).toEqual(['Cem Cedar (cem): 0 → 10'])
+    expect(changesIn(result)).toEqual([expect.stringMatching(/Cem Cedar \(cem\): 0 → 10$/)])
     expect(changesIn(await runs.grade('late'))).toEqual([])
   })
 
@@ -40,7 +41,7 @@ describe('grading a later download', () => {
     await runs.grade('first', onTime)
     writeFileSync(runs.path('key'), 'x'.repeat(16))
     const { output } = await runs.grade('late', late, { key: runs.path('key') })
-    expect(output).not.toContain('already graded')
+    expect(output).toContain('Graded 3 lab submissions. ')
     expect(runs.scores).toEqual({ ann: '25', bob: '10', cem: '10' })
   })
 
@@ -71,12 +72,13 @@ describe('grading a later download', () => {
     expect(runs.scores['ann']).toBe('25')
   })
 
-  it('grading keeps the earlier grade and asks the instructor when the new submission is unreadable', async () => {
+  it('asks about a new submission that is unreadable, and keeps the earlier grade if told to', async () => {
     const runs = new ClassRuns(roster)
     await runs.grade('first', onTime)
     const result = await runs.grade('next', { ...late, 'ann/work.zip': 'damaged' })
+    expect([result.exitCode, runs.scores['ann']]).toEqual([1, ''])
+    await answer(runs, result, 'keep')
     expect(runs.scores['ann']).toBe('25')
-    expect(result).toMatchObject({ exitCode: 1, output: expect.stringContaining("isn't clear which file") })
   })
 
   it('grading a later download reuses the saved --late-max option without asking for confirmation', async () => {
@@ -173,7 +175,7 @@ describe('class merge', () => {
     const result = await runs.run((context) =>
       regradeClass(context, { folder: runs.out, task: 'spread' }, () => ({ ...lenient, grade: failAll })),
     )
-    expect(changesIn(result)).toEqual(['ann: 25 → 10'])
+    expect(changesIn(result)).toEqual([expect.stringMatching(/ann: 25 → 10$/)])
     await gradeInShards(runs, 'first', {})
     expect(runs.scores['ann']).toBe('10')
   })
@@ -213,7 +215,7 @@ describe('grading with a changed roster', () => {
     await runs.set('bob', '90')
     runs.setRoster('id,name\ncem,Cem Cedar\n')
     const result = await runs.grade('late', late)
-    expect(result).toMatchObject({ exitCode: 0, output: expect.stringContaining('Manual grade for 03-gossip: 90') })
+    expect(result).toMatchObject({ exitCode: 0, output: expect.stringContaining('manual grade for 03-gossip: 90') })
     expect(await runs.grade('late')).toEqual({ exitCode: 0, output: expect.not.stringContaining('Bob') })
     expect(changesIn(result)).toContain('Ann Ash (ann): 25 → not in the gradebook')
     runs.setRoster(roster)
@@ -284,7 +286,7 @@ describe('the results directory', () => {
     const { output } = await runs.grade('late', late)
     expect(runs.read('backups/1/index.html')).toBe('my page')
     expect(runs.read('backups/2/gradebook.csv')).toBe('my edits')
-    expect(output).toMatch(/backups.2: gradebook\.csv\.\n/)
+    expect(output).toMatch(/backups.2: gradebook\.csv\. /)
   })
 
   it('backs up a report that the instructor edited instead of deleting it when the student is removed', async () => {
@@ -327,8 +329,8 @@ describe('a corrupt archive submitted under a new name', () => {
     return { runs, ...(await runs.grade('next', { ...late, 'ann.zip': onDay(day, 'PK damaged') }, options)) }
   }
 
-  it.each([2, 3])(
-    'a corrupt archive from day %i leaves the student ungraded if their readable submission is from day 2',
+  it.each([1, 3])(
+    'a corrupt archive from day %i raises a question beside work from day 2, because the best upload counts',
     async (day) => {
       const { runs, exitCode, output } = await resubmit(day)
       expect({ exitCode, score: runs.scores['ann'] }).toEqual({ exitCode: 1, score: '' })
@@ -336,11 +338,6 @@ describe('a corrupt archive submitted under a new name', () => {
       expect(output).toContain("doesn't contain it: bob (")
     },
   )
-
-  it('a corrupt archive is ignored if it is older than the readable work', async () => {
-    const { runs, exitCode } = await resubmit(1)
-    expect({ exitCode, score: runs.scores['ann'] }).toEqual({ exitCode: 0, score: '25' })
-  })
 
   it("a corrupt archive leaves the student's earlier grade in place with --anyway", async () => {
     expect((await resubmit(3, { anyway: true })).runs.scores['ann']).toBe('25')

@@ -8,10 +8,10 @@ import type { LabReport } from '../../../../cli/grading/report.ts'
 import { gossip, reportOf } from '../../support/class.ts'
 import { markOf, range, studentOf, settingsOf, emptyTerm } from '../../support/class-data.ts'
 
-const gradesOf = (...all: StudentGrade[]): PageData['grades'] => ({ all, unmatched: [], reviews: [] })
+const gradesOf = (...all: StudentGrade[]): PageData['grades'] => ({ all, messages: [] })
 const page = (data: Partial<PageData>): string =>
   renderClassPage({
-    out: 'grades',
+    entries: [],
     grades: gradesOf(),
     rows: [],
     items: [],
@@ -42,13 +42,25 @@ it('renders and links every section for an empty class, without empty lists or N
   expect(text.split('<body>')[1]).not.toMatch(/<ul>|class="warn"|more not shown|NaN/)
 })
 
+it('puts the questions before everything else, and the notes in their own section, both escaped', () => {
+  const answers = [{ text: 'To keep it:', command: 'answer <id>' }]
+  const entries = [
+    { isQuestion: false, heading: 'Found <everyone>.', items: [], answers: [] },
+    { isQuestion: true, heading: 'Is it 0?', items: [{ lines: ['<b>Ann'] }], answers },
+  ]
+  const text = page({ entries })
+  expect(/<h2 id="(\w+)"/.exec(text)[1]).toBe('questions')
+  expect(textOf(sectionOf(text, 'questions'))).toContain('Is it 0? &#60;b&#62;Ann To keep it: answer &#60;id&#62;')
+  expect(textOf(sectionOf(text, 'notes'))).toBe('Notes Found &#60;everyone&#62;.')
+})
+
 it('counts one student in the singular', () => {
   const countOf = (...ids) =>
     textOf(/<div class="panel"><b>.*?<\/div>/.exec(page({ grades: gradesOf(...ids.map((id) => markOf(id))) }))[0])
   expect([countOf('ann'), countOf('ann', 'bob')]).toEqual(['1 student', '2 students'])
 })
 
-it('counts only graded work in the histogram and the median, and lists the rest by reason', () => {
+it('counts only graded work in the histogram and the median, and the rest by reason', () => {
   const part = { lab: '', points: 1, score: 1, max: 1, isGraded: true }
   const all = [
     markOf('ann'),
@@ -57,7 +69,7 @@ it('counts only graded work in the histogram and the median, and lists the rest 
     markOf('dan', { submission: null, score: 15, parts: [part, { ...part, byHand: {} }] }),
     markOf('eve', { score: 95 }),
   ]
-  const text = page({ grades: { ...gradesOf(...all), unmatched: [{ name: 'x', candidates: [] }] } })
+  const text = page({ grades: gradesOf(...all) })
   const figures = Array.from(text.matchAll(/<b>([^<]*)<\/b>([^<]*)<\/div>/g), ([, value, name]) => [name, value])
   expect(Object.fromEntries(figures)).toEqual({
     students: '5',
@@ -68,9 +80,7 @@ it('counts only graded work in the histogram and the median, and lists the rest 
     'mean of graded work': '40%',
     'mean, counting missing work as 0': '30%',
   })
-  const scores = sectionOf(text, 'scores')
-  expect(scores).toContain('0 to 10%: 0, 10 to 20%: 2,')
-  expect(textOf(scores)).toMatch(/Nothing submitted \(0 points\): bob Submissions that match no student: x$/)
+  expect(sectionOf(text, 'scores')).toContain('0 to 10%: 0, 10 to 20%: 2,')
 })
 
 it("shows each student's group and points, and links to their report under its safe name", () => {
@@ -117,8 +127,7 @@ it('lists each grader version, grading key, and sandbox protection once, in alph
     },
   })
   const rows = [{ submission: '', reports: [report({ grader: '2', key: 'abc' }, ['y']), report({}, ['y', 'x'])] }]
-  const text = page({ rows, settings: settingsOf({ summary: ['Everyone was found.'] }) })
-  expect(text).toContain('<li>Everyone was found.</li>')
+  const text = page({ rows })
   expect(Array.from(sectionOf(text, 'how').matchAll(/<(?:p|li)>([^<]+)</g), ([, line]) => line)).toEqual([
     ...['Grader version 1, public tests.', 'Grader version 2, public tests, key abc.'],
     ...['x', 'y', 'm', 'd'],

@@ -2,26 +2,29 @@
 import { parse } from 'csv-parse/sync'
 import { describe, expect, it } from 'vitest'
 import type { LabGrade, StudentGrade } from '../../../../cli/class/grades/student-grade.ts'
+import { emptyHistory } from '../../../../cli/class/history/history.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
-import { describeGradeColumns, fillSheet } from '../../../../cli/class/outputs/fill-sheet.ts'
+import { gradeTargets } from '../../../../cli/class/roster/lab-columns.ts'
 import type { ImportSheet } from '../../../../cli/class/roster/import-sheet.ts'
+import { chooseColumns } from '../../../../cli/class/term/choose-columns.ts'
 import { csvRows } from '../../../../cli/shared/csv-cells.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
-import { withTargets } from '../../support/term-data.ts'
+import { settingsOf } from '../../support/class-data.ts'
+import { firstImport, withTargets } from '../../support/term-data.ts'
 
 const gossip = '03-gossip'
 const partitions = '04-partitions'
 
 /** Builds a grade from per-lab scores, where undefined means that the lab has no work. */
-function gradeOf(
-  id: string,
-  scores: { readonly [lab: string]: number | null | undefined },
-  remarks: string[] = [],
-): StudentGrade {
+function gradeOf(id: string, scores: { readonly [lab: string]: number | null | undefined }): StudentGrade {
   const parts = Object.entries(scores).map(([lab, score = 0]): LabGrade => {
     return { lab, points: score, score, max: 100, isGraded: scores[lab] !== undefined }
   })
-  return { student: { id, name: '', email: '', group: '', submission: '' }, parts, remarks } as unknown as StudentGrade
+  return {
+    student: { id, name: '', email: '', group: '', submission: '' },
+    parts,
+    remarks: [],
+  } as unknown as StudentGrade
 }
 
 interface PlatformSheet {
@@ -73,7 +76,7 @@ describe.each(Object.entries(platforms))('the gradebook for %s', (platform, { pe
         const text = csvRows([header, ...(above === undefined ? [] : [above(max)]), ...rows])
         const roster = parseRoster(text, 'r.csv')
         const grades = roster.students.map(({ id }, i) => gradeOf(id, { [gossip]: students[i]!.score }))
-        const [, ...filled] = parse(fillSheet(withTargets(roster.sheet!, gossip), grades)) as string[][]
+        const [, ...filled] = parse(firstImport(withTargets(roster.sheet!, gossip), grades)) as string[][]
         const expected = students.flatMap(({ score, before }, i) => {
           if (score === undefined || before !== 0) return []
           const grade = max === 0 ? score : Math.round(score * max) / 100
@@ -100,14 +103,14 @@ function sheetWith(columns: readonly string[], entries: readonly string[] = [], 
 describe('choosing the gradebook column for a lab', () => {
   /** Returns the columns that receive these labs' grades. A `+` prefix marks a new column. */
   const columnsFor = (columns: readonly string[], labs: readonly string[], chosen?: string): string[] => {
-    const [description = ''] = describeGradeColumns(withTargets(sheetWith(columns, [], chosen), ...labs), labs)
-    return [...description.matchAll(/(a new column named )?"([^"]+)"/g)].map(
-      ([, isNew, name]) => `${isNew ? '+' : ''}${name}`,
-    )
+    const targets = gradeTargets(withTargets(sheetWith(columns, [], chosen), ...labs), labs)
+    return targets.map(({ column, isNew }) => `${isNew ? '+' : ''}${column.name}`)
   }
 
   it('gives an opt-in lab a column only in a class that uses it', () => {
-    expect(columnsFor(['Lab 10: peer wire (1)', 'Essay (2)'], ['10-swarm'])).toEqual(['Lab 10: peer wire (1)'])
+    const settings = settingsOf({ labs: ['10-swarm'], sheet: sheetWith(['Lab 10: peer wire (1)', 'Essay (2)']) })
+    const { question } = chooseColumns({ settings, assignments: [], history: emptyHistory })
+    expect(question.message).toContain('the column for 10-swarm is "Lab 10: peer wire (1)"')
     expect(columnsFor(['Wire (1)', 'Essay (2)'], ['06c-wire'])).toEqual(['Wire (1)'])
   })
 
@@ -129,12 +132,7 @@ describe('choosing the gradebook column for a lab', () => {
   })
 })
 
-it('an existing gradebook cell is unchanged while its grade is pending, and brackets and HTML in remarks are escaped', () => {
+it('an existing gradebook cell is unchanged while its grade is pending', () => {
   const pending = withTargets(sheetWith(['Lab 3 (1)'], ['7']), gossip)
-  expect(fillSheet(pending, [gradeOf('ann', { [gossip]: null })])).not.toContain('Ann')
-  const worksheet =
-    'Identifier,Full name,Grade,Last modified (grade),Feedback comments\nParticipant 51,Ann,,-,[Peerlab: old] kept\n'
-  const { sheet, students } = parseRoster(worksheet, 'r.csv')
-  const grade = gradeOf(students[0]!.id, { [gossip]: 5 }, ['a [b]', '<c>'])
-  expect(fillSheet(withTargets(sheet!, gossip), [grade])).toContain('kept [Peerlab: a (b); &#60;c&#62;]')
+  expect(firstImport(pending, [gradeOf('ann', { [gossip]: null })])).not.toContain('Ann')
 })

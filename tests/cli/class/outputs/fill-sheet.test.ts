@@ -2,11 +2,10 @@
 import { expect, it } from 'vitest'
 import type { StudentGrade } from '../../../../cli/class/grades/student-grade.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
-import { describeGradeColumns, fillSheet } from '../../../../cli/class/outputs/fill-sheet.ts'
 import type { ImportSheet } from '../../../../cli/class/roster/import-sheet.ts'
 import { detectFormat } from '../../../../cli/class/roster/platform-sheets.ts'
 import { markOf } from '../../support/class-data.ts'
-import { withTargets } from '../../support/term-data.ts'
+import { firstImport, withTargets } from '../../support/term-data.ts'
 
 const partOf = (lab: string, score: number | null, isGraded = true) => ({
   lab,
@@ -28,7 +27,7 @@ const sheetOf = (
   ...{ platform, header: ['Id'], rows: [['ann', ['a"1']]], marks: [{ name: 'Gossip', max: 10 }] },
   ...{ entries: [['ann', entries]], targets: [['03-gossip', 'Gossip']], ...more },
 })
-const rowOf = (sheet: ImportSheet, grades: StudentGrade[]): string => fillSheet(sheet, grades).split('\r\n').at(-2)!
+const rowOf = (sheet: ImportSheet, grades: StudentGrade[]): string => firstImport(sheet, grades).split('\r\n').at(-2)!
 
 it.each([
   ['Student,ID,Section', 'canvas'],
@@ -62,12 +61,11 @@ it.each<[text: string, sheet: Partial<ImportSheet>]>([
   [
     'Feedback comments,Identifier,,Grade,Maximum grade,Last modified (grade)\nGood,P 1,x,,none,-\n,P 2,,3,20,-',
     {
-      comments: 'Feedback comments',
       header: ['Identifier', 'Maximum grade', 'Last modified (grade)'],
       marks: [{ name: 'Grade', max: 20, isUsed: true }],
       entries: [
-        ['P 1', ['', 'Good']],
-        ['P 2', ['3', '']],
+        ['P 1', ['']],
+        ['P 2', ['3']],
       ],
     },
   ],
@@ -99,42 +97,15 @@ it('a column shared by two labs is filled only if at least one lab has work and 
   const marks = [{ name: 'Gossip and partitions', max: 0 }]
   const sheet = withTargets(sheetOf('canvas', [''], { marks, targets: [] }), '03-gossip', '04-partitions')
   const filled = (score: number | null) =>
-    fillSheet(sheet, ann({ parts: [partOf('03-gossip', 50), partOf('04-partitions', score, false)] }))
+    firstImport(sheet, ann({ parts: [partOf('03-gossip', 50), partOf('04-partitions', score, false)] }))
   expect(filled(0)).toMatch(/Points Possible",200\r\n.*,50\r\n$/)
   expect(filled(null)).toMatch(/Points Possible",200\r\n$/)
-  expect(fillSheet(sheet, [markOf('bob')])).not.toContain('bob')
-})
-
-it("updating the feedback for a student who submitted work replaces Peerlab's remarks and keeps the instructor's comment", () => {
-  const comment = (before: string, grades: StudentGrade[]) =>
-    rowOf(sheetOf('moodle', ['', before], { comments: 'C' }), grades)
-      .split(',')
-      .at(-1)
-  const remarks = ['late', 'renamed']
-  expect(fillSheet(sheetOf('moodle', [], { comments: 'C' }), ann())).toMatch(/^Id,Gossip,C\r\n/)
-  expect(comment('[Peerlab: old]', ann({ remarks }))).toBe('[Peerlab: late; renamed]')
-  expect(comment('Good  [Peerlab: old] work', ann())).toBe('Good work')
-  expect(comment('if i <n [Peerlab: old]', ann())).toBe('if i &lt;n')
-})
-
-it("describeGradeColumns() names each lab's gradebook column, and suggests --columns if a new column was added", () => {
-  const both = ['03-gossip', '04-partitions']
-  expect(describeGradeColumns(sheetOf('canvas', ['']), ['03-gossip'])).toEqual([
-    'gradebook-canvas.csv will have grades in "Gossip" (out of 10).',
-  ])
-  expect(describeGradeColumns(sheetOf('canvas', ['7']), both)).toEqual([
-    expect.stringMatching(
-      /for 03-gossip in "Gossip" \(out of 10\); .* for 04-partitions in a new column named "Peerlab partitions" \(unscaled\)\.$/,
-    ),
-    'To use an existing column instead, add an option such as --columns "03-gossip=Gossip".',
-  ])
-  expect(describeGradeColumns(sheetOf('canvas', [], { marks: [] }), ['03-gossip'])).toHaveLength(1)
 })
 
 it("leaves out the students without work if an earlier release didn't store the platform's entries", () => {
   const { entries: _, ...sheet } = parseRoster('Student,ID,Section,Gossip (7)\nAsh,ann,1,\nElm,eve,1,5', 'r.csv').sheet!
   const grades = [...ann(), markOf('eve', { parts: [partOf('03-gossip', 0, false)] })]
-  expect(fillSheet(withTargets(sheet, '03-gossip'), grades).split('\r\n').slice(2, -1)).toEqual(['Ash,ann,1,50'])
+  expect(firstImport(withTargets(sheet, '03-gossip'), grades).split('\r\n').slice(2, -1)).toEqual(['Ash,ann,1,50'])
 })
 
 it("scales a lab's score by that lab's maximum alone", () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { ExportRecord } from '../../../../cli/class/history/platform-grades.ts'
+import { emptyHistory } from '../../../../cli/class/history/history.ts'
+import { makeImport } from '../../../../cli/class/outputs/import-file.ts'
 import { PlatformExport } from '../../../../cli/class/outputs/platform-export.ts'
 import { letterGradeName, termGradeName } from '../../../../cli/class/roster/named-columns.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
@@ -21,13 +22,23 @@ function sheetWith(cells: Record<string, string>, columns = '') {
   return withTargets(sheet, ...otherGrades.values())
 }
 
-/** Returns a function that starts the next run, with what the previous one has recorded. */
-function createRuns(): () => PlatformExport {
-  let platform: PlatformExport | undefined
-  return () => {
-    const records = new Map<string, ExportRecord>(platform && [['ann', platform.record('ann')]])
-    platform = new PlatformExport(records)
-    return platform
+/** Returns a function that reads the next run's sheets, with what the previous one has recorded, and makes its imports. */
+function createRuns() {
+  let exported = []
+  return (read: (platform: PlatformExport) => unknown, sheet?) => {
+    const history = { ...emptyHistory, students: [['ann', { exported }]] }
+    const platform = new PlatformExport({
+      settings: settingsOf({ sheet }),
+      assignments: [],
+      labSubmissions: [],
+      history,
+    })
+    const result = read(platform)
+    const questions = platform.messages.map(({ question }) => question.kind)
+    const options = { exported: platform.exported, isWithheld: () => questions.length > 0 }
+    const imports = platform.sheets.map((each) => makeImport(each, options))
+    exported = platform.exported.get('ann')
+    return { result, questions, files: Object.fromEntries(imports.map(({ path, text }) => [path, text])) }
   }
 }
 
@@ -35,12 +46,11 @@ function createRuns(): () => PlatformExport {
 const lastCell = (csv: string | undefined): string | undefined => csv && (/^Ash,.*,(.+)/m.exec(csv)?.[1] ?? '')
 
 describe("an exam's cell", () => {
-  function upload(platform: PlatformExport, fields: Partial<ScoredAssignment>, manualGrades = []) {
+  function upload(run, fields: Partial<ScoredAssignment>, manualGrades = []) {
     const assignment = exam('midterm', { ann: 5 }, fields)
     const grades = gradeScored(assignment, { settings: settingsOf({ roster: [ann] }), manualGrades })
-    const edit = platform.addScores({ assignment, grades }).get('ann')
-    const uncounted = platform.doubts.map(({ entry }) => entry)
-    return { cell: lastCell(platform.files.get('midterm/gradebook-canvas.csv')), counted: edit?.score, uncounted }
+    const { result, questions, files } = run((platform) => platform.addScores({ assignment, grades }).get('ann'))
+    return { cell: lastCell(files['midterm/gradebook-canvas.csv']) ?? '', counted: result?.score, questions }
   }
   const showing = (entry: string) => ({ sheet: sheetWith({ 'Midterm (1)': entry }) })
   const absent = {
@@ -70,12 +80,12 @@ describe("an exam's cell", () => {
       [manualGrade('ann', 'midterm', 0), manualGrade('ann', 'final', 1)],
       '0',
     ],
-    ["isn't written if the assignment uses a scale", { sheet: { ...sheetWith({}), usesScale: true } }, [], undefined],
+    ["isn't written if the assignment uses a scale", { sheet: { ...sheetWith({}), usesScale: true } }, [], ''],
     ['is empty for an excused student', { excused: ['ann'] }, [manualGrade('ann', 'midterm', 3)], ''],
     ['is empty for a student without a score', { scores: [] }, [], ''],
     ['has a manual grade before there are scores', { scores: null }, [manualGrade('ann', 'midterm', 3)], '30'],
   ])('%s', (_, fields, manualGrades, cell) => {
-    expect(upload(createRuns()(), { ...showing(''), ...fields }, manualGrades)).toEqual({ cell, uncounted: [] })
+    expect(upload(createRuns(), { ...showing(''), ...fields }, manualGrades)).toEqual({ cell, questions: [] })
   })
 
   it.each([
@@ -83,94 +93,62 @@ describe("an exam's cell", () => {
     ['EX', null],
   ])('counts on every later run once our grade is changed to %s', (entry, counted) => {
     const next = createRuns()
-    const results = ['', entry, entry].map((each) => upload(next(), showing(each)))
-    expect(results[2]).toEqual({ cell: '', counted, uncounted: [] })
-  })
-
-  it.each([{}, absent])("never counts if it was there first, and is reported if there's a score (%j)", (fields) => {
-    const next = createRuns()
-    const results = ['57', '57'].map((each) => upload(next(), { ...showing(each), ...fields }))
-    expect(results[1]).toEqual({ cell: '', uncounted: ['57'] })
-  })
-
-  it("isn't reported if it equals our grade, but is if we have none", () => {
-    expect(upload(createRuns()(), showing('50.00')).uncounted).toEqual([])
-    expect(upload(createRuns()(), { ...showing('57'), scores: [] }).uncounted).toEqual(['57'])
+    const results = ['', entry, entry].map((each) => upload(next, showing(each)))
+    expect(results[2]).toEqual({ cell: '', counted, questions: [] })
   })
 
   it.each([
-    ['57', { cell: '', uncounted: ['57'] }],
-    ['50', { cell: '40', uncounted: [] }],
+    [
+      'raises a question on every run if it differs from our grade',
+      {},
+      '57',
+      { counted: 5.7, questions: ['competing'] },
+    ],
+    ['raises none if it equals our grade', {}, '50.00', { questions: [] }],
+    ['counts if the student was absent', absent, '57', { counted: 5.7, questions: [] }],
+    ['counts if we have no scores', { scores: [] }, '57', { counted: 5.7, questions: [] }],
+  ])('that was there first %s', (_, fields, entry, expected) => {
+    const next = createRuns()
+    const results = [entry, entry].map((each) => upload(next, { ...showing(each), ...fields }))
+    expect(results[1]).toEqual({ cell: '', ...expected })
+  })
+
+  it.each([
+    ['57', { cell: '', counted: 5.7, questions: ['competing'] }],
+    ['50', { cell: '40', questions: [] }],
   ])('is ours in a newly chosen column only if it has what we wrote (%s)', (entry, expected) => {
     const next = createRuns()
-    upload(next(), showing(''))
+    upload(next, showing(''))
     const sheet = sheetWith({ 'Exam (2)': entry }, 'midterm=Exam (2)')
-    expect(upload(next(), { sheet, scores: [{ student: 'ann', points: 4 }] })).toEqual(expected)
+    expect(upload(next, { sheet, scores: [{ student: 'ann', points: 4 }] })).toEqual(expected)
   })
 })
 
 describe("the term's files", () => {
-  function upload(
-    platform: PlatformExport,
-    [total, letterCell]: string[],
-    grade: number | null,
-    letter: string | null,
-  ) {
+  function upload(run, [total, letterCell]: string[], grade: number | null, letter: string | null) {
     const sheet = sheetWith({ 'Term grade (1)': total, 'Letter grade (2)': letterCell })
-    const rules = { ...noRules, letters: letter === null ? [] : [[letter, 0]] }
-    platform.addTerm(sheet, {
-      rules,
-      students: [
-        { student: ann, grade, letter },
-        { student: studentOf('bob'), grade: null, letter: null },
-      ],
-    })
-    return ['gradebook', 'letters'].map((stem) => lastCell(platform.files.get(`${stem}-canvas.csv`)))
+    const rules = { ...noRules, letters: letter === null ? [] : [{ letter, from: 0 }] }
+    const students = [
+      { student: ann, grade, letter },
+      { student: studentOf('bob'), grade: null, letter: null },
+    ]
+    const { files } = run((platform) => platform.addTerm({ rules, students }), sheet)
+    return ['gradebook', 'letters'].map((stem) => lastCell(files[`${stem}-canvas.csv`]))
   }
 
   it("don't exist without a grade, and have no letters unless the class does", () => {
-    expect(upload(createRuns()(), ['', ''], null, null)).toEqual([undefined, undefined])
-    expect(upload(createRuns()(), ['', ''], 50, null)).toEqual(['30', undefined])
+    expect(upload(createRuns(), ['', ''], null, null)).toEqual([undefined, undefined])
+    expect(upload(createRuns(), ['', ''], 50, null)).toEqual(['30', undefined])
   })
 
   it.each([
     ['replace the grade and the letter that we wrote', ['54.00', '1.0'], ['30', 'C']],
-    ['keep an edited grade, and still update its letter', ['59', '1.0'], ['', 'C']],
+    ['leave out an edited grade and its letter while our change is in question', ['59', '1.0'], ['', '']],
     ['give no letter to a student who is excused on the platform', ['EX', ''], ['', '']],
     ['keep an edited letter', ['54', 'I'], ['30', '']],
   ])('%s', (_, cells, expected) => {
     const next = createRuns()
-    expect(upload(next(), ['', ''], 90, '1.0')).toEqual(['54', '1.0'])
-    expect(upload(next(), cells, 50, 'C')).toEqual(expected)
+    expect(upload(next, ['', ''], 90, '1.0')).toEqual(['54', '1.0'])
+    expect(upload(next, cells, 50, 'C')).toEqual(expected)
   })
-})
-
-it("keeps Moodle's worksheets apart, although each calls its column Grade, and puts the letter in the comment", () => {
-  const worksheet = (entry: string) =>
-    withTargets(
-      parseRoster(`ID,Grade,Maximum grade,Last modified (grade),Feedback comments\nann,${entry},60,-,`, 'moodle.csv')
-        .sheet!,
-      ...otherGrades.values(),
-    )
-  const term = { rules: { ...noRules, letters: [['A', 0]] }, students: [{ student: ann, grade: 90, letter: 'A' }] }
-  const next = createRuns()
-  const [, platform] = ['', '54'].map((entry) => {
-    const run = next()
-    const assignment = exam('midterm', { ann: 5 }, { sheet: worksheet(entry) })
-    const grades = gradeScored(assignment, { settings: settingsOf({ roster: [ann] }), manualGrades: [] })
-    run.addScores({ assignment, grades })
-    run.addTerm(worksheet(''), term)
-    return run
-  })
-  expect([...platform.files.keys()]).toEqual(['midterm/gradebook-moodle.csv', 'gradebook-moodle.csv'])
-  expect(platform.files.get('gradebook-moodle.csv')).toContain(',54,[Peerlab: letter grade A]')
-  expect(platform.notes.slice(0, 3)).toEqual([
-    'midterm:',
-    expect.stringMatching(/^Keeping/),
-    "  ann: 54 (Peerlab's grade is 50)",
-  ])
-  expect(platform.record('ann').exported).toMatchObject([
-    { labs: ['midterm'], values: [] },
-    { labs: [termGradeName], values: ['54'] },
-  ])
 })

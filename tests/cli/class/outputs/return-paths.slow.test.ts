@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { ClassRuns } from '../../support/class-runs.ts'
@@ -16,11 +16,32 @@ const both = { ann: {}, bob: {} }
 it.each([
   ['its only assignment', ''],
   ['an assignment whose groups are ignored', ', columns: { group: "" }'],
-])("never addresses a report to a Moodle group assignment's numbers, in %s", async (_, columns) => {
+])('has no archive that could be uploaded to a Moodle group assignment, for %s', async (_, columns) => {
   const moodle = new MoodleClass()
   const week = `submissions: work, roster: week.csv${columns}`
-  await moodle.gradeWith(worksheet(both, { extra: ['Group', 'Red'] }).replace('Red', 'Blue'), { week })
-  expect(listReports(moodle, 'week')).toEqual(['ann/report.html', 'bob/report.html'])
+  const { output } = await moodle.gradeWith(worksheet(both, { extra: ['Group', 'Red'] }).replace('Red', 'Blue'), {
+    week,
+  })
+  expect(existsSync(moodle.path('grades/week/reports.zip'))).toBe(false)
+  expect(output).toContain('week: Send the reports in week/reports yourself')
+})
+
+it("puts a group assignment's reports in an individual one's archive, under that one's numbers", async () => {
+  const moodle = new MoodleClass()
+  moodle.write({
+    'team.csv': worksheet(both, { first: 21, extra: ['Group', 'Red'] }),
+    'team/ann/store.ts': "export class AntiEntropy { passes = 'merge' }",
+  })
+  const more = 'team: { labs: [04-partitions], due: 2026-12-14, submissions: team, roster: team.csv }'
+  const { output } = await moodle.gradeWith(worksheet(both), { more })
+  expect(existsSync(moodle.path('grades/team/reports.zip'))).toBe(false)
+  expect(listReports(moodle, 'week').sort()).toEqual([
+    'Ann Ash_11_assignsubmission_file_/report.html',
+    'Ann Ash_11_assignsubmission_file_/team-report.html',
+    'Bob Birch_12_assignsubmission_file_/report.html',
+    'Bob Birch_12_assignsubmission_file_/team-report.html',
+  ])
+  expect(output).toMatch(/week\/reports\.zip +Moodle, week: .* \(with the reports for team\)\n/)
 })
 
 it("grades the student in Moodle's default group, whose directory has no number", async () => {
@@ -29,7 +50,7 @@ it("grades the student in Moodle's default group, whose directory has no number"
   await moodle.gradeWith(worksheet(both, { extra: ['Group', 'Default group'] }).replace('Default group', 'Red'), {
     work: [],
   })
-  expect([moodle.imported('Grade'), listReports(moodle, 'week')]).toEqual([{ 'Bob Birch': '10' }, ['bob/report.html']])
+  expect(moodle.imported('Grade')).toEqual({ 'Bob Birch': '10' })
 })
 
 it("still returns each report directly if the instructor has typed the worksheet's groups", async () => {

@@ -119,7 +119,7 @@ it('packs each report under the path that the platform expects, unless students 
     const sheet = platform && { platform, header: ['Identifier'], rows: [['ann', ['Participant 51']]], marks: [] }
     const paths = [['team', 'Team 7/'] as const, ['d', 'Dan 4/'] as const]
     const { returns } = findOwnRoute(grades, { returns: paths, ...(sheet && { sheet }) })
-    const zip = unzipSync(packReports(reports, returns), { filter: ({ name }) => name.endsWith('.md') })
+    const zip = unzipSync(packReports([{ reports, returns }]), { filter: ({ name }) => name.endsWith('.md') })
     return Object.fromEntries(Object.entries(zip).map(([path, bytes]) => [path, new TextDecoder().decode(bytes)]))
   }
   const others = { 'bob/report.md': 'for bob', 'cem/report.md': 'for cem', 'Dan 4/report.md': 'for dan' }

@@ -1,5 +1,4 @@
 /** What the instructor reads after a restore, and whether its commands bring back the grades from before it. */
-import { rmSync } from 'node:fs'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { backUpClass } from '../../../../cli/class/history/backups.ts'
 import { readStoredClass } from '../../../../cli/class/history/state.ts'
@@ -28,7 +27,7 @@ const restore = async (name = 'before-withdraw-1') =>
 
 /** Leaves out the changed scores, and the lines that every restore prints. */
 const report = (stdout): string =>
-  runs.hidePaths(stdout).replace(/^Restored.*\n(?:Grades that changed:\n(?: .*\n)+)?|The class as it was[^]*/g, '')
+  runs.hidePaths(stdout).replace(/^Restored.*\n(?:Grades that changed:.*\n(?: .*\n)*)?|The class as it was[^]*/g, '')
 
 const expectReport = (stdout, name) => expect(report(stdout)).toMatchFileSnapshot(`snapshots/${name}.txt`)
 
@@ -56,17 +55,6 @@ describe('manual grades', () => {
     await set('bob', 'talk', '12', 'new reason')
     await set('cem', 'project', '1234.567', `Cem's "$5 node" works!`)
     await expectRoundTrip('manual-grades')
-  })
-
-  it('prints no command that removes a recovered one after grading started over, and warns about the times', async () => {
-    await runs.download(uploads)
-    await setTime('bob: spread', '2026-11-09T09:00')
-    for (const id of ['ann', 'bob']) await set(id, 'gossip', '50', 'before the loss')
-    backUp()
-    rmSync(runs.path('grades/class.sqlite'))
-    await runs.gradeFile()
-    await set('bob', 'gossip', '60', 'after the loss')
-    await expectReport(await restore(), 'started-over')
   })
 
   it('shortens neither a long list nor a long reason', async () => {
@@ -262,19 +250,20 @@ it("says to grade again before importing, because the file lacks the platform's 
   await expectRoundTrip('import-files')
 })
 
-it("names the grades that it wrote for a later student, which would look like the instructor's edits", async () => {
+it('still recognizes the grades that it wrote for a later student, instead of taking them for edits', async () => {
   const canvas = 'Student,ID,Section,Gossip (1)\nPoints Possible,,,100\nAnn,ann,A,\nBob,bob,A,\n'
   runs.setRoster(canvas)
   await runs.download(uploads)
   backUp()
   runs.setRoster(`${canvas}Cem,cem,A,\n`)
   await runs.download({ ...uploads, cem: [8, 'once'] })
-  await runs.download({ ...uploads, cem: [8, 'once'] }, { talk })
-  await runs.set('cem', '20', 'talk')
-  await expectRoundTrip('forgotten-exports')
+  await restore()
+  runs.setRoster(`${canvas}Cem,cem,A,10\n`)
+  await runs.download({ ...uploads, cem: [9, 'spread'] })
+  expect(runs.byId('week').cem).toBe('15')
 })
 
-it('names an edit of an imported grade on the platform only if losing it changes that grade', async () => {
+it("keeps counting the platform's edits of an imported grade, also for a later or renamed student", async () => {
   const gradeWith = (...rows) => {
     runs.setRoster(['Student,ID,Section,talk (2)', 'Points Possible,,,20', 'Ann,ann,A,', ...rows].join('\n'))
     return runs.download(uploads, { talk })
@@ -286,9 +275,9 @@ it('names an edit of an imported grade on the platform only if losing it changes
   await gradeWith('Bob Birch,bob,A,', 'Cem,cem,A,', 'Dee,dee,A,', 'Eve,eve,A,')
   write({ 'talk.csv': 'id,grade\nbob,11\ncem,13\ndee,14\neve,18' })
   await gradeWith('Bob Birch,s2,A,17', 'Cem,cem,A,19', 'Dee,dee,A,EX', 'Eve,eve,A,18')
-  await expectReport(await restore(), 'forgotten-edits')
-  await runs.gradeFile()
-  expect(runs.byId('talk')).toEqual({ ann: '', s2: '85', cem: '65', dee: '70', eve: '90' })
+  const before = runs.byId('talk')
+  await restore()
+  expect([(await runs.gradeFile()).exitCode, runs.byId('talk')]).toEqual([0, before])
 })
 
 it('warns about a lost upload for each member of its group, with their own grade', async () => {

@@ -1,9 +1,8 @@
 import {
-  copyFileSync,
   existsSync,
   mkdirSync,
+  readdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   truncateSync,
   utimesSync,
@@ -13,7 +12,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { backUpClass } from '../../../../cli/class/history/backups.ts'
 import { call } from '../../support/peerlab.ts'
-import { splitWords, UploadingClass } from '../../support/uploading-class.ts'
+import { UploadingClass } from '../../support/uploading-class.ts'
 
 let runs, path, undo
 beforeEach(async () => {
@@ -48,29 +47,20 @@ it.each([
   ["is another application's", () => execute('PRAGMA application_id = 7')],
   ['has a damaged row', () => execute("UPDATE uploads SET json = '{'")],
   ['has a damaged index', damageIndex],
-])('gives steps that restore the class and overwrite nothing if the database %s', async (_, damage) => {
+])('restores the class, and keeps what was left, if the database %s', async (_, damage) => {
   writeFileSync(`${path}.damaged`, 'an earlier one')
   damage()
   const before = [`${path}.damaged`, path].map(readIfPresent)
-  const { code, stderr } = await runs.paste('restore', undo)
-  expect(code).toBe(2)
-  for (const [command, from, to] of stderr.match(/^ +(?:mv|cp) .*/gm).map(splitWords)) {
-    const run = command === 'mv' ? renameSync : copyFileSync
-    run(from, to)
-  }
-  await runs.paste('restore', stderr)
+  expect(await runs.paste('restore', undo)).toMatchObject({ code: 0, stderr: '' })
+  await runs.download({ bob: [8, 'once'] })
   expect(runs.weekScores).toEqual(['20', '10'])
   expect([`${path}.damaged`, `${path}.damaged-2`].map(readIfPresent)).toEqual(before)
 })
 
-it("says what it can't recover from an empty database", async () => {
+it("says what it can't recover without the database", async () => {
   truncateSync(path)
-  await expect(await readError()).toMatchFileSnapshot('snapshots/empty-database.txt')
-})
-
-it("says what it can't recover from a missing database", async () => {
-  rmSync(path)
-  await expect(await readError()).toMatchFileSnapshot('snapshots/missing-database.txt')
+  const { stdout } = await runs.paste('restore', undo)
+  await expect(runs.hidePaths(stdout)).toMatchFileSnapshot('snapshots/empty-database.txt')
 })
 
 it("doesn't suggest replacing a newer Peerlab's database", async () => {
@@ -109,18 +99,17 @@ it('suggests another backup if this one is damaged', async () => {
 it("moves a missing database's companion files aside, under a name that none of them has", async () => {
   rmSync(path)
   for (const suffix of ['-journal', '-wal', '-shm', '.damaged-wal']) writeFileSync(path + suffix, 'pages')
-  expect((await readError()).match(/(?<=^ +)(?:mv|cp) .*/gm)).toEqual([
-    'mv grades/class.sqlite-journal grades/class.sqlite.damaged-2-journal',
-    'mv grades/class.sqlite-wal grades/class.sqlite.damaged-2-wal',
-    'mv grades/class.sqlite-shm grades/class.sqlite.damaged-2-shm',
-    'cp grades/backups/before-withdraw-1/class.sqlite grades/class.sqlite',
+  await runs.paste('restore', undo)
+  expect(
+    readdirSync(runs.out)
+      .filter((name) => name.includes('damaged'))
+      .sort(),
+  ).toEqual([
+    'class.sqlite.damaged-2-journal',
+    'class.sqlite.damaged-2-shm',
+    'class.sqlite.damaged-2-wal',
+    'class.sqlite.damaged-wal',
   ])
-})
-
-it('moves no companion file that SQLite removes when it closes the database', async () => {
-  execute('PRAGMA journal_mode = WAL')
-  damageIndex()
-  expect((await readError()).match(/(?<=^ +)mv .*/gm)).toEqual(['mv grades/class.sqlite grades/class.sqlite.damaged'])
 })
 
 function interceptStatements(rewrite): void {
@@ -160,16 +149,16 @@ it('asks to close a program that holds the write lock', async () => {
 })
 
 it.each([
-  ['is missing', () => rmSync(path), 0],
-  ['is empty', () => truncateSync(path), 0],
-  ['is truncated', () => truncateSync(path, 9000), 2],
-  ['has a damaged row', () => execute("UPDATE uploads SET json = '{'"), 2],
-])('"class grade" names the newest backup if the database %s', async (_, damage, expectedCode) => {
+  ['is missing', () => rmSync(path)],
+  ['is empty', () => truncateSync(path)],
+  ['is truncated', () => truncateSync(path, 9000)],
+  ['has a damaged row', () => execute("UPDATE uploads SET json = '{'")],
+])('"class grade" names the newest backup if the database %s', async (_, damage) => {
   for (const reason of ['restore', 'withdraw']) utimesSync(`${backUpClass(runs.out, reason)}/class.sqlite`, 1, 1)
   damage()
   const { code, stdout, stderr } = await call(['class', 'grade', runs.path('class.yaml'), '--dry-run'])
   expect([code, runs.hidePaths(stdout + stderr).match(/npx peerlab class restore .*/g)]).toEqual([
-    expectedCode,
+    2,
     ['npx peerlab class restore grades/backups/before-withdraw-1'],
   ])
 })
@@ -177,11 +166,10 @@ it.each([
 it.each([
   ['is missing', () => rmSync(path)],
   ['is empty', () => truncateSync(path)],
-  ['has a damaged index, which a failed restore has backed up', damageIndex],
+  ['has a damaged index, which a newer backup has too', () => (damageIndex(), backUpClass(runs.out, 'restore'))],
 ])('"class set" names an intact backup if the database %s', async (_, damage) => {
   utimesSync(runs.path('grades/backups/before-withdraw-1/class.sqlite'), 1, 1)
   damage()
-  await readError()
   const { stderr } = await call(['class', 'set', 'bob', 'gossip', '5', '--why', 'a test', '--out', runs.out])
   expect(runs.hidePaths(stderr).match(/^To recover.*|^ +npx.*/gm)).toEqual([
     'To recover the class from its newest intact backup, run:',

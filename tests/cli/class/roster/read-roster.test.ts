@@ -133,12 +133,13 @@ describe("Moodle's grading worksheet", () => {
         'Последнее изменение (ответ),Последнее изменение (оценка),Отзыв в виде комментария',
       ['Участник51', 'понедельник, 30 ноября 2026, 17:58'],
     ],
-  ])('is parsed in %s, including its grade and feedback columns', (_, header, [identifier, time]) => {
+  ])('is parsed in %s, including its grade column, and loses its comments', (_, header, [identifier, time]) => {
     const names = header.split(',')
     const roster = read(`${header}\n${identifier},Ann Ash,ann@example.org,,"20,00","${time}",-,\n`)
     expect(roster.students).toMatchObject([
       { name: 'Ann Ash', email: 'ann@example.org', number: '51', handedIn: Date.UTC(2026, 10, 30, 17, 58) },
     ])
-    expect(roster.sheet).toMatchObject({ platform: 'moodle', marks: [{ name: names[3], max: 20 }], comments: names[7] })
+    expect(roster.sheet).toMatchObject({ platform: 'moodle', marks: [{ name: names[3], max: 20 }] })
+    expect(roster.sheet.header).toEqual(names.filter((_, i) => i !== 3 && i !== 7))
   })
 })

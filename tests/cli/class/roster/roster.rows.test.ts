@@ -12,6 +12,7 @@ import { expectMessages } from '../../../support/transcript.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
 const roster = (text: string, options?: RosterOptions): Roster => parseRoster(text, 'a.csv', options)
+const notesOf = ({ messages }: Roster): string[] => messages.map(({ text }) => text)
 
 it('cleanCell() removes spreadsheet escaping such as ="007" only if it\'s at the start or end of a cell', () => {
   const cells = ['#', 'a#b', "it's", "'a", "a'=b", 'x="1"', '="1"x', 'v1.0', '1.05']
@@ -51,7 +52,7 @@ describe('readTable', () => {
 
 describe('parsing roster rows', () => {
   it('explains each mistake in a roster, and each row or column that it skips', () =>
-    expectMessages(import.meta.dirname, 'messages.txt', (text) => parseRoster(text, 'r.csv').remarks))
+    expectMessages(import.meta.dirname, 'messages.txt', (text) => notesOf(parseRoster(text, 'r.csv'))))
 
   it.each<[text: string, student: Partial<Student>]>([
     ['id,name\na,"Ash, Ann"', { name: 'Ann Ash' }],
@@ -85,10 +86,10 @@ describe('parsing roster rows', () => {
   it('separates staff and test accounts from students, and reports summary rows', () => {
     const long = 'x'.repeat(50)
     const text = `note,id,name,role\n,a,,\n,t,,Teacher\n,,Test Student,\n7,,Average,\n${long},,,\n,,Points Possible,`
-    const { students, others, remarks } = roster(text)
+    const { students, others } = roster(text)
     expect(students.map(({ id }) => id)).toEqual(['a'])
     expect(others.map(({ id }) => id)).toEqual(['line 3', 'line 4'])
-    expect(remarks).toEqual([
+    expect(notesOf(roster(text))).toEqual([
       expect.stringContaining(
         `: "t" (line 3), "Test Student" (line 4), "Average" (line 5), "${long.slice(10)}" (line 6).`,
       ),
@@ -100,46 +101,39 @@ describe('parsing roster rows', () => {
     ['2026-11-02', '2026-11-01', 'first'],
     ['2026-11-01', '2026-11-01', 'first'],
   ])('if a student has two roster rows dated %s and %s, the %s row is kept', (one, two, submission) => {
-    const { students, remarks } = roster(`id,timestamp,submission\na,${one},first\na,${two},second`)
-    expect(students).toMatchObject([{ submission }])
-    expect(remarks).toEqual([expect.stringMatching(/^The roster has 1 duplicate row\./)])
+    const parsed = roster(`id,timestamp,submission\na,${one},first\na,${two},second`)
+    expect(parsed.students).toMatchObject([{ submission }])
+    expect(notesOf(parsed)).toEqual([expect.stringMatching(/^The roster has 1 duplicate row\./)])
   })
 })
 
 it.each([
-  ['id,timestamp\na,2026-11-01 10:00\nb,', 1, true],
-  ['id,timestamp\na,2026-11-01 10:00Z', 0, false],
-  ['id,handed_in\na,2026-11-01 10:00', 1, false],
-  ['id,extension\na,2026-11-01\nb,2026-11-02', 2, false],
-  [
-    'Identifier,Status,Grade,Last modified (grade)\nP 1,Late - Until: 2026-11-01 10:00,,\nP 2,Until:2026-11-01 10:00Z,,',
-    1,
-    false,
-  ],
-  ['Identifier,Grade,Last modified (grade),Feedback comments\nP 1,,,Until: 2026-11-01 10:00', 0, false],
-  ['Identifier,Status,Grade,Last modified (grade),extension\nP 1,Until: 2026-11-01 10:00,,,', 1, false],
-])('the roster %j has %i timestamps without a time zone (platform export: %s)', (text, withoutZone, lacksZone) => {
-  expect(roster(text)).toMatchObject({ withoutZone, lacksZone })
+  ['id,timestamp\na,2026-11-01 10:00\nb,', true],
+  ['id,timestamp\na,2026-11-01 10:00Z', false],
+  ['id,handed_in\na,2026-11-01 10:00', false],
+  ['id,extension\na,2026-11-01\nb,2026-11-02', false],
+])("decides whether the roster %j has a platform's times without a time zone", (text, lacksZone) => {
+  expect(roster(text).lacksZone).toBe(lacksZone)
 })
 
 it('rejects a roster file that is missing, oversized, or a workbook, and reports a guessed encoding', () => {
   const folder = createTempDir()
   const file = join(folder, 'a.csv')
-  const remarksOn = (text: string, encoding: BufferEncoding = 'latin1', options?: RosterOptions): string => {
+  const notesOn = (text: string, encoding: BufferEncoding = 'latin1', options?: RosterOptions): string => {
     writeFileSync(file, text, encoding)
-    return readRoster(file, options).remarks.join('|')
+    return notesOf(readRoster(file, options)).join('|')
   }
   expect(() => readRoster(file)).toThrow(`Couldn't find the roster ${file}.`)
   for (const start of ['PK\x03\x04', '\xd0\xcf\x11\xe0'])
-    expect(() => remarksOn(`${start}more`)).toThrow('is a spreadsheet workbook')
+    expect(() => notesOn(`${start}more`)).toThrow('is a spreadsheet workbook')
   truncateSync(file, 20 * 1024 ** 2 + 1)
   expect(() => readRoster(file)).toThrow('larger than 20 MB')
   const text = 'id,name\na,Ann\nz,Zoë'
-  expect(remarksOn(`${text}\nTotal,`)).toMatch(
+  expect(notesOn(`${text}\nTotal,`)).toMatch(
     /read it as windows-1252 \(sample name: "Zoë"\)\. .*\|Ignoring roster rows/,
   )
-  expect(remarksOn('id\nzoë')).toContain('read it as windows-1252. ')
-  expect(remarksOn(text, 'utf8')).toBe('')
-  expect(remarksOn(`\ufeff${text}`, 'utf16le')).toBe('')
-  expect(remarksOn(text, 'latin1', { encoding: 'latin2' })).toBe('')
+  expect(notesOn('id\nzoë')).toContain('read it as windows-1252. ')
+  expect(notesOn(text, 'utf8')).toBe('')
+  expect(notesOn(`\ufeff${text}`, 'utf16le')).toBe('')
+  expect(notesOn(text, 'latin1', { encoding: 'latin2' })).toBe('')
 })

@@ -183,8 +183,11 @@ Birch,Bob,bob@example.org,
 }
 
 describe.each(Object.entries(downloads))('a download from %s', (platform, { roster, files }) => {
+  // An online text and an earlier version may each hold work, which would raise a question.
+  const options = { anyway: Object.keys(files).some((path) => /onlinetext|Version 2/.test(path)) }
+
   it('produces the expected grades', async () => {
-    expect((await graded(files, roster)).scores).toEqual(expectedScores)
+    expect((await graded(files, roster, options)).scores).toEqual(expectedScores)
   })
 
   it.runIf(isRelease || platform === 'Gradescope').each([
@@ -197,15 +200,15 @@ describe.each(Object.entries(downloads))('a download from %s', (platform, { rost
       }),
     ],
   ])('produces the same grades %s', async (_how, form) => {
-    expect(await graded(form(), roster)).toMatchObject({ scores: expectedScores })
+    expect(await graded(form(), roster, options)).toMatchObject({ scores: expectedScores })
   })
 })
 
 it('fills in a grading worksheet that Moodle can import', async () => {
   const { files, roster } = downloads['Moodle, with its grading worksheet']!
-  expect((await graded(files, roster)).sheet.split('\r\n').slice(0, 2)).toEqual([
-    'Identifier,Full name,Email address,Status,Last modified (submission),Last modified (grade),Grade,Feedback comments',
-    'Participant 51,Ann Ash,ann@example.org,Submitted for grading,"Monday, 30 November 2026, 5:58 PM",,25,',
+  expect((await graded(files, roster, { anyway: true })).sheet.split('\r\n').slice(0, 2)).toEqual([
+    'Identifier,Full name,Email address,Status,Last modified (submission),Last modified (grade),Grade',
+    'Participant 51,Ann Ash,ann@example.org,Submitted for grading,"Monday, 30 November 2026, 5:58 PM",,25',
   ])
 })
 
@@ -218,13 +221,11 @@ describe('a download that would give wrong grades', () => {
     expect((await graded(files, plainRoster, { anyway: true })).scores).toEqual({ 'Ann Ash': 0, 'Bob Birch': 0 })
   })
 
-  it('stops if file dates would make every student late', async () => {
+  it('gives no grades while file dates would make the students late', async () => {
     const time = 10 ** 12
     const files = { 'ann/gossip.ts': { text: ann, time }, 'bob/gossip.ts': { text: bob, time } }
     const rules = { due: '2001-01-01', late: '10%/day' }
-    await expect(graded(files, plainRoster, rules)).rejects.toThrow(
-      '2 of 2 students would be late based on their file dates',
-    )
+    expect((await graded(files, plainRoster, rules)).scores).toEqual({ 'Ann Ash': null, 'Bob Birch': null })
     const roster = 'id,name,handed_in\nann,Ann Ash,2000-12-31\nbob,Bob Birch,2000-12-31\n'
     expect((await graded(files, roster, rules)).scores).toEqual(expectedScores)
   })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { contentHash } from '../../../../cli/class/submissions/lab-submission.ts'
-import { arrangeVersions, reasonToKeep } from '../../../../cli/class/submissions/versions.ts'
+import { arrangeVersions } from '../../../../cli/class/submissions/versions.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 
@@ -11,50 +11,47 @@ const version = (text, rest = {}) => ({
   ...rest,
 })
 const at = (seconds) => new Date(seconds * 1000).toISOString()
+const findNewest = (...versions) =>
+  arrangeVersions(versions).find(({ supersededBy }) => supersededBy === undefined).files[0].text
 
 test.each([
   [
     'an earlier upload loses, whatever its file says',
     { handedInAt: at(2), writtenAt: at(0) },
     { handedInAt: at(1), writtenAt: at(99) },
-    'older',
+    'a',
   ],
   [
     'a later upload wins, whatever its file says',
     { handedInAt: at(1), writtenAt: at(99) },
     { handedInAt: at(2), writtenAt: at(0) },
-    undefined,
+    'b',
   ],
   [
     'file times break a tie between uploads',
     { handedInAt: at(1), writtenAt: at(61) },
     { handedInAt: at(1), writtenAt: at(0) },
-    'older',
+    'a',
   ],
-  ['file times a minute apart prove nothing', { writtenAt: at(60) }, { writtenAt: at(0) }, undefined],
+  ['file times a minute apart prove nothing', { writtenAt: at(60) }, { writtenAt: at(0) }, 'b'],
   [
     'an older file wins if it beat the stored one',
     { writtenAt: at(99) },
     { writtenAt: at(0), alternatives: [contentHash(version('a'))] },
-    undefined,
+    'b',
   ],
-  ['anything replaces unreadable work', { trouble: 'too big', handedInAt: at(2) }, { handedInAt: at(1) }, undefined],
-  [
-    'readable work replaces an undecided choice',
-    { undecided: 'crash', handedInAt: at(2) },
-    { handedInAt: at(1) },
-    undefined,
-  ],
-  ["unreadable work doesn't", { undecided: 'crash' }, { trouble: 'too big' }, 'unusable'],
-  ['an ambiguous upload keeps the stored work', {}, { missing: 'unclear', trouble: 'two files' }, 'unclear'],
-  ['so does an untouched starter', {}, { missing: 'untouched', trouble: 'starter' }, 'absent'],
-])('%s', (_, stored, downloaded, reason) => {
-  expect(reasonToKeep(version('a', stored), version('b', downloaded))).toBe(reason)
+  ['anything replaces unreadable work', { trouble: 'too big', handedInAt: at(2) }, { handedInAt: at(1) }, 'b'],
+  ['readable work replaces an undecided choice', { undecided: 'crash', handedInAt: at(2) }, { handedInAt: at(1) }, 'b'],
+  ["unreadable work doesn't", { undecided: 'crash' }, { trouble: 'too big' }, 'a'],
+  ['an ambiguous upload keeps the stored work', {}, { missing: 'unclear', trouble: 'two files' }, 'a'],
+  ['so does an untouched starter', {}, { missing: 'untouched', trouble: 'starter' }, 'a'],
+])('%s', (_, stored, downloaded, newest) => {
+  expect(findNewest(version('a', stored), version('b', downloaded))).toBe(newest)
 })
 
 test("a starter that was stored as work isn't kept", () => {
   const stored = version(starterText(findManifest('03-gossip'), 'gossip.ts'))
-  expect(reasonToKeep(stored, version('', { missing: 'untouched' }))).toBeUndefined()
+  expect(findNewest(stored, version('b', { missing: 'untouched' }))).toBe('b')
 })
 
 test("a losing download's possible work is listed once, after the stored version's", () => {

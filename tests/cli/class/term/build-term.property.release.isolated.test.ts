@@ -11,6 +11,8 @@ vi.mock('../../../../cli/class/outputs/render-reports.ts', () => ({
   ],
 }))
 
+vi.mock('../../../../cli/class/outputs/return-paths.ts', () => ({ listArchives: () => [] }))
+
 // Much of the rest would go to reading the same manifests again.
 vi.mock('../../../../cli/grading/lab/manifest.ts', async (importOriginal) => {
   const original = await importOriginal()
@@ -30,6 +32,9 @@ const { termGradebookCsv } = await import('../../../../cli/class/outputs/term-gr
 const { checkFirstRun, checkTerm } = await import('../../support/edited-term.ts')
 
 // After a change to how a term is built, set PEERLAB_PROPERTY_RUNS=4 to try 1,000 terms. To replay one, add -t 'term 17$'.
-it.each(randomTerms(250))('gives the true grades, or advice that does, in term %i', (_, term) => checkTerm(term))
+it.each(randomTerms(250))(
+  'withholds the grades in doubt, and gives the true ones after the answers, in term %i',
+  (_, term) => checkTerm(term),
+)
 
 it.each(randomTerms(250))('names those who keep a grade from wrong code in term %i', (_, term) => checkFirstRun(term))

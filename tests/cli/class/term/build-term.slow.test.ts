@@ -1,7 +1,7 @@
 /** Covers what the random terms don't compare: the messages, and the instructor's own entries on the platform. */
 import { utimesSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { changesIn, ClassRuns } from '../../support/class-runs.ts'
+import { changesIn, ClassRuns, questionIds, questionsIn } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { gossipWith } from '../../support/graded-class.ts'
 
@@ -19,10 +19,9 @@ it('lists only the percentage that fell when the scale changes', async () => {
   const result = await runs.gradeFile(talk(10))
   expect(runs.byId('grade')).toEqual({ ann: '85', bob: '95', cem: '70' })
   expect(changesIn(result)).toEqual(['cem: 80 → 70'])
-  expect(result.output.match(/went down.*/g)).toEqual(['went down from 16 of 20'])
 })
 
-it('states each score on the scale that it was given on, also when the run is repeated', async () => {
+it('states each score on the scale that it was given on', async () => {
   const runs = new ClassRuns('id\nann\nbob')
   const withQuiz = (outOf: number): string => `${talk(outOf)}\n  quiz: { grades: quiz.csv, outOf: 10 }`
   writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,18\nbob,16', 'quiz.csv': 'id,grade\nann,10\nbob,10' })
@@ -30,8 +29,6 @@ it('states each score on the scale that it was given on, also when the run is re
   writeFiles(runs.path(''), { 'talks.csv': 'id,grade\nann,18\nbob,20' })
   const result = await runs.gradeFile(withQuiz(25))
   expect(changesIn(result)).toEqual(['ann: 95 → 86 (talk: 18 of 20 → 18 of 25)'])
-  for (const { output } of [result, await runs.gradeFile()])
-    expect(output.match(/went down.*/g)).toEqual(['went down from 18 of 20'])
 })
 
 it("counts the work in all of an assignment's downloads once", async () => {
@@ -40,7 +37,7 @@ it("counts the work in all of an assignment's downloads once", async () => {
   writeFiles(runs.path(''), { 'first/ann/gossip.ts': work, 'first/bob/gossip.ts': work, 'late/cem/gossip.ts': work })
   const week = 'week: { labs: 03-gossip, submissions: [first, late] }'
   const { output } = await runs.gradeFile(`roster: roster.csv\nassignments:\n  ${week}`)
-  expect(output.match(/.*Found work.*/g)).toEqual(['week: Found work for 03-gossip (3 students).'])
+  expect(output.match(/Found work.*/g)).toEqual(['Found work for 03-gossip (3 students).'])
 })
 
 it.each([
@@ -63,19 +60,19 @@ it.each([
   expect(runs.column('letters-canvas.csv', 'Letter grade (9)').slice(1)).toEqual(expected)
 })
 
-it.each([5, 9])('lists an edit to %d beside what --replace-grades writes, which uses a late day', async (edit) => {
+it.each([5, 9])('replaces an edit to %d with the grade that uses a late day', async (edit) => {
   const header = 'Student,ID,Section,Gossip (1),Term grade (2)\nPoints Possible,,,100,100'
   const runs = new ClassRuns(`${header}\nAnn,ann,A,${edit},50`)
   const times = 'id,handed_in\nann,2026-02-03 10:00'
   writeFiles(runs.path(''), { 'week/ann/gossip.ts': gossipWith('deliver'), 'times.csv': times })
-  const { output } = await runs.gradeFile(`roster: roster.csv
+  await runs.gradeFile(`roster: roster.csv
 late: { rate: 10%/day, freeDays: 1 }
 columns: { 03-gossip: Gossip (1), grade: Term grade (2) }
 assignments:
   week: { labs: 03-gossip, due: 2026-02-02, submissions: week, roster: times.csv }`)
-  expect(output.match(/\d+ \(Peer.*/g)).toEqual([`${edit} (Peerlab's grade is 10)`, "50 (Peerlab's grade is 10)"])
+  expect(runs.byId('week')).toEqual({ ann: `${edit}` })
   const replaced = await runs.gradeFile(undefined, { replaceGrades: true })
-  expect(changesIn(replaced).slice(-2)).toEqual([`Ann (ann): ${edit} → 10`, 'Ann (ann): 50 → 10'])
+  expect(changesIn(replaced).slice(0, 2)).toEqual([`Ann (ann): ${edit} → 10`, 'Ann (ann): 50 → 10'])
 })
 
 it('lists the places that still use two swapped IDs, and takes them as they are once they are confirmed', async () => {
@@ -91,11 +88,11 @@ it('lists the places that still use two swapped IDs, and takes them as they are 
   runs.setRoster('id,name,formerly\n2,Ann Ash,1\n1,Bob Birch,2')
   const { exitCode, output } = await runs.gradeFile()
   expect({ exitCode, grades: runs.byId('grade') }).toEqual({ exitCode: 1, grades: { 1: '', 2: '' } })
-  expect(output).toContain(`  Ann Ash (2), formerly 1: check their entries in
-    talks.csv (grade)
-    ${runs.path('class.yaml')}, line 5 or times.csv (extension)
-    times.csv (submission time)
-    If these are right, change their "formerly" cell in the roster to "1 confirmed".`)
+  expect(output).toContain(`     Ann Ash (2): formerly 1, check their entries in
+       talks.csv (grade)
+       ${runs.path('class.yaml')}, line 5 or times.csv (extension)
+       times.csv (submission time)
+       if these are right, change their "formerly" cell in the roster to "1 confirmed"`)
 
   runs.setRoster('id,name,formerly\n2,Ann Ash,1 confirmed\n1,Bob Birch,2 confirmed')
   expect(await runs.gradeFile()).toMatchObject({ exitCode: 0 })
@@ -147,12 +144,14 @@ assignments:
   for (const _run of ['first', 'repeated']) {
     const { exitCode, output } = await runs.gradeFile()
     expect({ exitCode, grades: runs.byId('grade') }).toEqual({ exitCode: 1, grades: { ann: '', bob: '' } })
-    expect(output).toContain(
-      'earlier code, so they and their groups have no grades:\n  03-gossip: ann\n  03-gossip: bob\n',
-    )
+    expect(questionsIn(output)).toEqual([
+      { heading: expect.stringContaining("each other's earlier code"), items: ['ann: 03-gossip', 'bob: 03-gossip'] },
+    ])
   }
   for (const roster of ['id,submission\nann,ann\nbob,bob', 'id\nann\nbob']) {
     runs.setRoster(roster)
+    // Ann's better version is only late by its file date.
+    for (const id of questionIds((await runs.gradeFile()).output)) await runs.answer(id)
     const { exitCode } = await runs.gradeFile()
     expect({ exitCode, grades: runs.byId('week') }).toEqual({ exitCode: 0, grades: { ann: '10', bob: '15' } })
   }

@@ -47,9 +47,24 @@ describe('the first run', () => {
       ['Lab 3 (1)', 'Lab 1: Gossip (2)'],
       `Peerlab can't tell if the column for 03-gossip is "Lab 1: Gossip (2)" or "Lab 3 (1)".`,
     ],
+    [
+      ['Essay (1)', 'Gossip quiz (2)'],
+      `Peerlab can't tell if the column for 03-gossip is "Gossip quiz (2)", or if that's another assignment's.`,
+    ],
     [['Week 6 (1)', 'Gossip quiz (2)'], ['Week 6 (1)']],
     [['Lab 3 (1)', 'Week 6 (2)'], `Peerlab can't tell if the column for 03-gossip is "Week 6 (2)" or "Lab 3 (1)".`],
   ])('with %j gives %j', (headers, expected) => expect(choose(termWith(headers))).toEqual(expected))
+
+  it.each([
+    ['Multiaddr quiz (2)', ['Lab 6a (1)']],
+    ['Lab 6 quiz: Multiaddr (2)', ['Lab 6a (1)']],
+    [
+      'Lab 4: Multiaddr (2)',
+      `Peerlab can't tell if the column for 06a-multiaddr is "Lab 4: Multiaddr (2)" or "Lab 6a (1)".`,
+    ],
+  ])('takes "%s" for a rival of "Lab 6a" only if it has another number', (header, expected) => {
+    expect(choose(termWith(['Lab 6a (1)', header], { weeks: { week: ['06a-multiaddr'] } }))).toEqual(expected)
+  })
 
   it('offers a line for each candidate', () => {
     const { fix } = chooseColumns(termWith(['Gossip quiz (1)', 'Task: Gossip (2)'])).question

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { emptyHistory } from '../../../../cli/class/history/history.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
 import type { FinalGrades } from '../../../../cli/class/term/final-grades.ts'
 import { studentOf } from '../../support/class-data.ts'
@@ -8,8 +7,8 @@ import { exam, gossip, gradeTerm, labAssignment, manualGrade, partitions, work }
 const week = labAssignment('week', [gossip])
 const submitted = [work('ann', gossip, { points: 80 }), work('bob', gossip, { points: 60 })]
 
-const listReviews = ({ grades }: FinalGrades): string[] =>
-  grades.reviews.map(({ student, lab }) => `${student.id} ${lab}`)
+const listNoted = ({ messages }: FinalGrades, start: string): string[] =>
+  messages.filter(({ text }) => text.startsWith(start)).map(({ student, subject }) => `${student.id} ${subject}`)
 
 it.each([
   [true, [40, 30]],
@@ -38,7 +37,7 @@ describe('a grade on the platform', () => {
     const settings = classFile === undefined ? { classFile, sheet } : { classFile }
     const final = gradeTerm([labAssignment('week', [gossip], { settings: { sheet } })], submitted, { settings })
     expect(final.term.students.map(({ grade }) => grade)).toEqual([80, 32.04])
-    expect(listReviews(final)).toEqual(['bob 03-gossip'])
+    expect(listNoted(final, 'Keeping your entries')).toEqual(['bob week'])
   })
 
   it('counts instead of a zero for a student without work', () => {
@@ -48,43 +47,36 @@ describe('a grade on the platform', () => {
   })
 })
 
-describe('the review list', () => {
-  it("has a manual grade only if it's below what the student's own work earns", () => {
+describe('a note', () => {
+  it("names a manual grade only if it's below what the student's own work earns", () => {
     const manualGrades = [manualGrade('ann', gossip, 79), manualGrade('bob', gossip, 60)]
-    expect(listReviews(gradeTerm([week], submitted, { manualGrades }))).toEqual(['ann 03-gossip'])
+    expect(listNoted(gradeTerm([week], submitted, { manualGrades }), 'A manual grade is lower')).toEqual(['ann week'])
   })
 
-  it('has a score that went down since the last run', () => {
-    const students = [
-      ['ann', { labScores: { [gossip]: 80 } }],
-      ['bob', { labScores: { [gossip]: 61 } }],
-    ]
-    expect(listReviews(gradeTerm([week], submitted, { history: { ...emptyHistory, students } }))).toEqual([
-      'bob 03-gossip',
-    ])
-  })
-
-  it("has a score that's lower than a teammate's, whom it names", () => {
+  it('names the teammate who has more points', () => {
     const roster = [studentOf('ann', { group: 'red' }), studentOf('bob', { group: 'red', name: 'Bob Birch' })]
     const manualGrades = [manualGrade('bob', gossip, 81)]
-    const { grades } = gradeTerm([labAssignment('week', [gossip], { settings: { roster } })], submitted, {
+    const { messages } = gradeTerm([labAssignment('week', [gossip], { settings: { roster } })], submitted, {
       manualGrades,
     })
-    expect(grades.reviews).toMatchObject([
-      { student: { id: 'ann' }, reasons: ['Bob Birch (bob), who is also in group red, has 81 points, set by hand'] },
+    expect(messages.filter(({ details }) => details)).toMatchObject([
+      { student: { id: 'ann' }, details: ['80 for 03-gossip, but Bob Birch (bob) has 81'] },
     ])
   })
 
-  it('has a missed exam, unless the student is excused from it or has a manual grade for it', () => {
+  it('names a missed exam, unless the student is excused from it or has a manual grade for it', () => {
     const scores = ['ann', 'bob'].map((student) => ({ student, points: 0, isAbsent: true }))
     const exams = [exam('midterm', {}, { scores, excused: ['ann'] }), exam('final', {}, { scores })]
     const manualGrades = [manualGrade('bob', 'final', 0)]
-    expect(listReviews(gradeTerm(exams, [], { manualGrades }))).toEqual(['ann final', 'bob midterm'])
+    expect(listNoted(gradeTerm(exams, [], { manualGrades }), 'These students get 0')).toEqual([
+      'bob midterm',
+      'ann final',
+    ])
   })
+})
 
-  it('leaves out an excused lab, but not a lab that an excused exam asks about', () => {
-    const assignments = [{ ...week, excused: ['ann'] }, exam('midterm', {}, { labs: [gossip], excused: ['bob'] })]
-    const manualGrades = [manualGrade('ann', gossip, 0), manualGrade('bob', gossip, 0)]
-    expect(listReviews(gradeTerm(assignments, submitted, { manualGrades }))).toEqual(['bob 03-gossip'])
-  })
+it('asks nothing about an excused lab, but does about a lab that an excused exam covers', () => {
+  const assignments = [{ ...week, excused: ['ann'] }, exam('midterm', {}, { labs: [gossip], excused: ['bob'] })]
+  const withDrafts = submitted.map((each) => ({ ...each, skipped: ['draft.ts may hold work'] }))
+  expect(listNoted(gradeTerm(assignments, withDrafts), 'Some of the work')).toEqual(['bob week'])
 })

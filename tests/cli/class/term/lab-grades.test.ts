@@ -40,7 +40,7 @@ it("doesn't apply one assignment's extension to another", () => {
 it('has no total while one assignment has a question, and says which assignment each remark is about', () => {
   const submitted = [work('ann', partitions, { missing: 'unclear', trouble: 'two files' }), work('bob', partitions)]
   const [ann, bob] = gradeTerm([first, second], submitted).grades.all
-  expect(ann).toMatchObject({ score: null, question: '04-partitions: two files', unclearLabs: [partitions] })
+  expect(ann).toMatchObject({ score: null, parts: [{ score: 0 }, { score: 0 }, { score: null }] })
   expect(bob.remarks).toEqual(['first: nothing submitted', '04-partitions: not graded yet'])
 })
 
@@ -64,10 +64,7 @@ it('without a roster, gives 0 to a student who submitted only for another assign
   ])
 })
 
-it.each([
-  [false, ['zoe'], [false, true]],
-  [true, ['yan', 'zoe'], [true, true]],
-])("drops only a settled assignment's questions, unless this run has --anyway (%s)", (anyway, unmatched, questions) => {
+it('skips only the questions of the assignment that has "anyway"', () => {
   const assignments = [
     labAssignment('first', [gossip], { settings: { anyway: true } }),
     labAssignment('second', [partitions]),
@@ -77,9 +74,13 @@ it.each([
     work('bob', lab, { points: 100 }),
   ])
   const strays = [work('yan', gossip), work('zoe', partitions)]
-  const { grades } = gradeTerm(assignments, [...submitted, ...strays], { settings: { anyway } })
-  expect(grades.unmatched.map(({ name }) => name)).toEqual(unmatched)
-  expect(grades.reviews.map(({ isQuestion }) => isQuestion)).toEqual(questions)
+  const { messages } = gradeTerm(assignments, [...submitted, ...strays])
+  expect(messages.map(({ subject, question }) => [subject, question?.kind])).toEqual([
+    ['first', undefined],
+    ['first', undefined],
+    ['second', 'unmatched'],
+    ['second', 'files'],
+  ])
 })
 
 it("lists each submitter, and excuses nobody, if there's no roster and no lab assignment counts", () => {

@@ -14,6 +14,7 @@ letters: { 1.0: 95, B+: 80, F: 0 }`
 
 function classFile(text = rules): string {
   return `roster: roster.csv
+timeZone: UTC
 ${text}
 assignments:
   week-3: { labs: 03-gossip, due: 2026-11-02, submissions: 03-gossip/submissions, weight: 1 }
@@ -28,8 +29,8 @@ function setUp(): ClassRuns {
   for (const { id, files, tasks } of [findManifest('03-gossip'), findManifest('04-partitions')]) {
     const text = `export const passes = '${tasks.map((task) => task.id).join(' ')}'`
     writeClass(runs.path(id), {
-      [`ann/${files[0]}`]: { text, time: Date.UTC(2026, 10, 3, 12) },
-      [`bob/${files[0]}`]: { text, time: Date.UTC(2026, 10, 1) },
+      [`lab_ann_attempt_2026-11-03-12-00-00_${files[0]}`]: text,
+      [`lab_bob_attempt_2026-11-01-00-00-00_${files[0]}`]: text,
     })
   }
   writeFileSync(runs.path('marks.csv'), 'id,quiz,talk\nann,2,10\nbob,7,5')
@@ -43,7 +44,7 @@ it('chooses again after "class set" and "class withdraw"', async () => {
   expect((await runs.set('ann', '100', 'week-4')).output).toContain('Total: 100% (1.0).')
   expect(runs.byId('late_days').ann).toBe('1 on week-3')
   await runs.set('ann', 'none', 'week-4')
-  expect(runs.read('index.html')).toContain('went down from 100, because 1 late day moved to week-4')
+  expect(runs.byId('late_days').ann).toBe('1 on week-4')
   await runs.run((context) => withdraw(context, { student: 'ann', lab: 'week-4', out: runs.out }))
   expect(runs.byId('late_days').ann).toBe('1 on week-3')
   expect(runs.byId('letter').ann).toBe('F')

@@ -1,13 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { scoresOf } from '../../../../cli/class/history/grade-changes.ts'
-import { emptyHistory } from '../../../../cli/class/history/history.ts'
 import { explainRules } from '../../../../cli/class/outputs/term-explanation.ts'
 import { termGradebookCsv } from '../../../../cli/class/outputs/term-gradebook.ts'
 import { parseRoster } from '../../../../cli/class/roster/roster.ts'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import type { Assignment, LabAssignment } from '../../../../cli/class/term/assignment.ts'
 import type { FinalGrades } from '../../../../cli/class/term/final-grades.ts'
-import { findDecreases } from '../../../../cli/class/term/term-reviews.ts'
 import { noRules, type TermRules } from '../../../../cli/class/term/term-rules.ts'
 import { studentOf } from '../../support/class-data.ts'
 import {
@@ -48,7 +45,7 @@ function grade(
 }
 
 const annIn = ({ term }: FinalGrades) => term.students[0]!
-const reasonsIn = ({ grades }: FinalGrades): string[] => grades.reviews.flatMap(({ reasons }) => reasons)
+const reasonsIn = ({ messages }: FinalGrades): string[] => messages.flatMap(({ details = [] }) => details)
 
 describe('a drop', () => {
   it("leaves the set its weight, so that it doesn't give a weak exam more", () => {
@@ -114,7 +111,6 @@ describe('a late day', () => {
       { score: 95, lateDays: 0 },
       { score: 50, lateDays: 1 },
     ])
-    expect(reasonsIn(final)).toEqual(['the grade was set by hand, but the stored work earns 100 points'])
   })
 
   it("goes to the lab that it saves from being dropped instead of an exam's grade", () => {
@@ -139,7 +135,7 @@ describe('a late day', () => {
     expect(annIn(grade({ freeDays: 1 }, [assignment], [late(gossip, 1), late(partitions, 2)])).grade).toBe(95)
   })
 
-  it("comes from each group member's own budget, which isn't a reason for review", () => {
+  it("comes from each group member's own budget, which isn't worth a note", () => {
     const roster = ['ann', 'bob'].map((id) => studentOf(id, { group: 'red' }))
     const final = grade(
       { freeDays: 1 },
@@ -150,17 +146,17 @@ describe('a late day', () => {
     expect(reasonsIn(final)).toEqual([])
   })
 
-  it("doesn't hide from the review list that only one group member has an extension", () => {
+  it("doesn't hide that only one group member has an extension", () => {
     const roster = [
       studentOf('ann', { group: 'red' }),
       studentOf('bob', { group: 'red', extension: { by: 86_400_000 } }),
     ]
     const submitted = [late(discovery, 1), late(gossip, 2)]
     const final = grade({ freeDays: 1 }, [week(1, { weight: 20 }), week(2, { settings: { roster } })], submitted)
-    expect(reasonsIn(final)).toEqual(['bob, who is also in group red, has 100 points, with a later deadline'])
+    expect(reasonsIn(final)).toEqual(['80 for 03-gossip, but bob has 100'])
   })
 
-  it("doesn't put a lab on the review list when a manual grade elsewhere draws it away", () => {
+  it('gets no note when a manual grade elsewhere draws it away', () => {
     const submitted = [late(discovery, 1, 80), late(gossip, 1, 70), late(partitions, 0, 0)]
     const rules = { freeDays: 1, dropLowest: [{ count: 1, of: ['week-1', 'week-3'] }] }
     const manualGrades = [manualGrade('ann', partitions, 100)]
@@ -171,38 +167,6 @@ describe('a late day', () => {
 })
 
 describe('a score that loses its late day', () => {
-  const submitted = [late(discovery, 1), late(gossip, 1)]
-
-  function after({ rows }: FinalGrades, fields: Fields = {}): Fields {
-    const previous = new Map(fields.history?.students)
-    const students = rows.map((row) => [
-      row.student.id,
-      { ...scoresOf(row), ...findDecreases(row, previous.get(row.student.id)) },
-    ])
-    return { history: { ...emptyHistory, students } }
-  }
-
-  it.each([
-    [{ freeDays: 1 }, '1 late day moved to week-2, which is better for the term grade'],
-    [{ freeDays: 1, ...dropOne }, 'week-1 is now dropped and gives back 1 late day'],
-    [{}, 'week-1 lost 1 late day'],
-  ])('stays on the review list with its cause when the command is repeated (%j)', (rules, cause) => {
-    const first = after(grade({ freeDays: 1 }, [week(1)], submitted))
-    const assignments = [week(1), week(2, { weight: 20, ...('dropLowest' in rules && { settings: { late: null } }) })]
-    const second = grade(rules, assignments, submitted, first)
-    expect(reasonsIn(second)).toEqual([`the grade went down from 100, because ${cause}`])
-    expect(reasonsIn(grade(rules, assignments, submitted, after(second, first)))).toEqual(reasonsIn(second))
-  })
-
-  it("doesn't blame the late day for a manual grade", () => {
-    const first = after(grade({ freeDays: 1 }, [week(1)], submitted))
-    const manualGrades = [manualGrade('ann', discovery, 95)]
-    expect(reasonsIn(grade({ freeDays: 1 }, [week(1)], submitted, { ...first, manualGrades }))).toEqual([
-      'the grade went down from 100',
-      'the grade was set by hand, but the stored work earns 100 points',
-    ])
-  })
-
   it.each([
     [{}, {}, 'they go to week-2, where they help the term grade at least as much'],
     [dropOne, {}, "it doesn't count toward the term grade"],

@@ -101,12 +101,12 @@ class TermRuns extends ClassRuns {
   }
 
   /** With flags, this grades only the term's last download. */
-  gradeTerm(mode: Mode, term: readonly Week[], { freeDays, drops }: Rules = noRules): Promise<RunResult> {
+  gradeTerm(mode: Mode, term: readonly Week[], { freeDays, drops }: Rules = noRules, options = {}): Promise<RunResult> {
     const saved = term.map((week, i) => week.downloads.map((uploads, j) => this.#save(`${i}-${j}`, uploads, week, i)))
     if (mode === 'flags') {
       const ids = term.map((_, i) => labs[i]!.id)
       const rules = { labs: ids.join(), due: timeIn(term.length - 1), late: '10%/day', lateMax: '50%', anyway: true }
-      return this.grade('', {}, { ...saved.at(-1)!.at(-1), ...rules })
+      return this.grade('', {}, { ...saved.at(-1)!.at(-1), ...rules, ...options })
     }
     const assignments = term.map(({ weight }, i) => {
       const submissions = saved[i]!.map((each) => each.submissions)
@@ -117,7 +117,7 @@ class TermRuns extends ClassRuns {
       `late: { rate: 10%/day, max: 50%${freeDays === 0 ? '' : `, freeDays: ${freeDays}`} }`,
       ...(drops === 0 ? [] : [`dropLowest: ${drops}`]),
     ]
-    return this.gradeFile(['roster: roster.csv', ...rules, 'assignments:', ...assignments].join('\n'))
+    return this.gradeFile(['roster: roster.csv', ...rules, 'assignments:', ...assignments].join('\n'), options)
   }
 
   #save(
@@ -149,8 +149,9 @@ class TermRuns extends ClassRuns {
   }
 }
 
-function isListed({ output }: RunResult, id: Id, week: number): boolean {
-  return output.includes(`class set ${id} ${labs[week]!.id} POINTS`)
+/** A note has its only student on its own line, and otherwise one on each of the next lines. */
+function isNoted({ output }: RunResult, note: string, id: Id): boolean {
+  return new RegExp(`${note}:(?: |(?:\\n  .*)*\\n  )${id}:`).test(output)
 }
 
 describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode) => {
@@ -174,30 +175,35 @@ describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode
     await fc.assert(property, sampled(6))
   })
 
-  it('never lets an extension hurt, and lists exactly the grades that fall or that differ within a group', async () => {
+  it('never lets an extension hurt, and notes exactly the grades that fall or that differ within a group', async () => {
     const property = fc.asyncProperty(randomWeek, async (week) => {
       const runs = new TermRuns()
       await runs.gradeTerm(mode, stages([week])[0]!)
-      const granted = await runs.gradeTerm(mode, [week])
+      await runs.gradeTerm(mode, [week])
+      // Only a dry run repeats the notes that the first download gave.
+      const granted = await runs.gradeTerm(mode, [week], noRules, { dryRun: true })
       const extended = new Map(students.map((id) => [id, runs.labScores(id)[0]!]))
       const teamBest = Math.max(...team.map((id) => extended.get(id)!))
       const revoked = await runs.gradeTerm(mode, [{ ...week, extensionDays: {} }])
       for (const [id, score] of extended) {
         const plain = runs.labScores(id)[0]!
+        const isBehind = week.hasTeam && team.includes(id) && score < teamBest
         expect(score).toBeGreaterThanOrEqual(plain)
-        expect(isListed(granted, id, 0)).toBe(week.hasTeam && team.includes(id) && score < teamBest)
-        expect(isListed(revoked, id, 0)).toBe(plain < score)
+        expect(isNoted(granted, 'gives a teammate more points', id)).toBe(isBehind)
+        expect(isNoted(revoked, 'Grades that changed', id)).toBe(plain < score)
       }
     })
     await fc.assert(property, sampled(8))
   })
 
-  it('lists a manual grade whenever the stored work earns more', async () => {
+  it('notes a manual grade whenever the stored work earns more', async () => {
     const property = fc.asyncProperty(randomWeek, fc.nat(60), async (week, points) => {
       const runs = new TermRuns()
       await runs.gradeTerm(mode, stages([week])[0]!)
-      await runs.set('cem', String(points), labs[0]!.id)
-      expect(isListed(await runs.gradeTerm(mode, [week]), 'cem', 0)).toBe(points < expectedScore(week, 0, 'cem'))
+      // Each note is printed only once.
+      const results = [await runs.set('cem', String(points), labs[0]!.id), await runs.gradeTerm(mode, [week])]
+      const isListed = results.some((result) => isNoted(result, 'lower than what the work earns', 'cem'))
+      expect(isListed).toBe(points < expectedScore(week, 0, 'cem'))
     })
     await fc.assert(property, sampled(5))
   })

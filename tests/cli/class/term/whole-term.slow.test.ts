@@ -10,6 +10,7 @@ import { writeClass } from '../../support/graded-class.ts'
 
 const week4 = '  week-4: { labs: 04-partitions, due: 2026-11-02, submissions: 04-partitions/submissions, weight: 2 }\n'
 const classFile = `roster: roster.csv
+timeZone: UTC
 late: { rate: 10%/day, freeDays: 1 }
 dropLowest: { count: 1, of: [quiz, gossip talk] }
 letters: { A: 90, F: 0 }
@@ -39,8 +40,8 @@ function setUp(): ClassRuns {
   for (const { id, files, tasks } of [findManifest('03-gossip'), findManifest('04-partitions')]) {
     const text = `export const passes = '${tasks.map((task) => task.id).join(' ')}'`
     writeClass(runs.path(id), {
-      [`ann/${files[0]}`]: { text, time: Date.UTC(2026, 10, 3, 12) },
-      [`bob/${files[0]}`]: { text, time: Date.UTC(2026, 10, 1) },
+      [`lab_ann_attempt_2026-11-03-12-00-00_${files[0]}`]: text,
+      [`lab_bob_attempt_2026-11-01-00-00-00_${files[0]}`]: text,
     })
   }
   for (const [name, key] of Object.entries({ midterm: 'AAAAAA', final: 'BBBBBB' }))
@@ -86,15 +87,21 @@ it.each([
 ])('lists an uploaded %s grade while the platform has it for an excused student', async (name, column, entry) => {
   const runs = setUp()
   await runs.gradeFile(classFile)
+  // An excused student's answers would raise a question.
+  if (name === 'midterm') writeFiles(runs.path(''), { 'midterm.csv': `${answers}bob,A,A,A,A,A,A,` })
   const excused = classFile.replace(`${name}: {`, '$& excused: ann,')
-  const isListed = async (): Promise<boolean> =>
-    (await runs.gradeFile(excused)).output.includes(`Ann (ann): ${entry} in "${column}"`)
-  expect([await isListed(), await isListed()]).toEqual([true, false])
+  const listAdvice = async () => (await runs.gradeFile(excused)).output.match(/.*no longer gives.*/g)
+  expect([await listAdvice(), await listAdvice()]).toEqual([
+    [`${name}: Peerlab no longer gives these grades. If you've imported them, clear them there: Ann (ann): ${entry}`],
+    null,
+  ])
   exportRoster(runs, { [column]: entry })
-  expect(await isListed()).toBe(true)
+  expect(await listAdvice()).toEqual([
+    `${name}: The platform has a grade that Peerlab no longer gives Ann (ann). Clear or excuse it there.`,
+  ])
 })
 
-it('lists conflicting rows for review, and tells the student only that there is a conflict', async () => {
+it('asks about conflicting rows, and tells the student only that they have no grade yet', async () => {
   const runs = setUp()
   writeFiles(runs.path(''), {
     'quiz.csv': 'id,grade\nann,1\nann,2',
@@ -103,7 +110,7 @@ it('lists conflicting rows for review, and tells the student only that there is 
   await runs.gradeFile(classFile)
   for (const text of ['1 (quiz.csv, line 2) and 2', 'line 3 have different answers'])
     expect(runs.read('index.html')).toContain(text)
-  expect(runs.byId('remarks').ann).toMatch(/quiz: [^;]*conflicting entries.*final: [^;]*conflicting entries/)
+  expect(runs.byId('remarks').ann).toMatch(/quiz: no grade yet.*final: no grade yet/)
   expect(runs.read('reports/ann.json')).not.toContain('.csv')
 })
 

@@ -1,0 +1,32 @@
+/** The class page's table of each assignment's files, and the term's. */
+import { posix } from 'node:path'
+import { html, type Markup } from '../../../shared/html.ts'
+import type { TermResults } from '../term/term-results.ts'
+import { tablePanel } from './html-page.ts'
+import type { UploadList } from './upload-list.ts'
+
+export function filesSection(term: TermResults, written: readonly string[], { all, blocked }: UploadList): Markup {
+  const byDirectory = Map.groupBy(written, (path) => posix.dirname(path))
+  const directories = [...term.assignments.map(({ name }) => name), '.'].filter((name) => byDirectory.has(name))
+  const cells = directories.map((directory) => {
+    const paths = byDirectory.get(directory)!
+    const own = paths.filter((path) => /^(?:gradebook\.csv|answers\.html)$/.test(posix.basename(path)))
+    const uploads = all.filter(({ path }) => paths.includes(path))
+    return html`<tr>
+      <td>${directory === '.' ? 'Term grade' : directory}</td>
+      <td>${own.map(link)}</td>
+      <td>
+        ${uploads.length === 0 ? '–' : uploads.map(({ path, destination }) => html`${link(path)}<small>${destination}</small>`)}
+      </td>
+    </tr>`
+  })
+  return html`<h2 id="files">Files</h2>
+    ${tablePanel(['assignment', 'for you', 'to upload'], cells, 'grades uploads')}
+    ${blocked.map((text) => html`<p>${text}</p>`)}`
+}
+
+function link(path: string): Markup {
+  const name = posix.basename(path)
+  const href = path.split('/').map(encodeURIComponent).join('/')
+  return html`<div><a href="${href}">${name === 'answers.html' ? 'Answers and keys' : name}</a></div>`
+}

@@ -1,0 +1,158 @@
+/** Decides which grades go in each file to import, and records them. */
+import { formatNames } from '../../shared/format-names.ts'
+import type { ExportedGrades, OfferedRows } from '../history/history.ts'
+import { formatGrade, updateRecord, type GradeCell } from '../history/platform-grades.ts'
+import { note, type Message } from '../messages/message.ts'
+import { cellsOf, type ImportSheet } from '../roster/import-sheet.ts'
+import { describeRow, isLocked, lastModifiedFor, lastModifiedOf } from '../roster/moodle-worksheet.ts'
+import { isWorksheet } from '../roster/platform-sheets.ts'
+import { normalizeGrade } from '../roster/read-cell.ts'
+import { displayName } from '../roster/student.ts'
+import { fillSheet, type FilledRow } from './fill-sheet.ts'
+import { isAbout, type ReadSheet, type SheetRow } from './platform-export.ts'
+
+export interface ImportFile extends Pick<ReadSheet, 'sheet' | 'directory' | 'title'> {
+  /** Relative to the results directory. */
+  readonly path: string
+  /** Undefined if we can't make the file yet. */
+  readonly text: string | undefined
+  /** The number of students whose grades it would change, according to the export. */
+  readonly changes: number
+  /** Whether we've written other rows for the same worksheet. If those were imported, Moodle will skip these. */
+  readonly mayBeSkipped: boolean
+  /** Sentences about the grades that the file can't bring to the platform. */
+  readonly blocked: readonly string[]
+  readonly notes: readonly Message[]
+}
+
+export interface ImportOptions {
+  /** What earlier runs wrote, by student ID. This updates it. */
+  readonly exported: Map<string, readonly ExportedGrades[]>
+  readonly isWithheld: (student: string, grade: string) => boolean
+  /** The class's IANA time zone, if it has one. */
+  readonly zone: string | undefined
+}
+
+interface RowPlan extends FilledRow {
+  /** A platform writes back every cell of the rows that it gets, so a row is only there if we write in it. */
+  readonly isNeeded: boolean
+  readonly isNew: boolean
+  readonly isWithheld: boolean
+  readonly isOutdated?: boolean
+  readonly offered?: OfferedRows | undefined
+}
+
+export function importPath({ sheet, directory, stem }: ReadSheet): string {
+  return `${directory === undefined ? '' : `${directory}/`}${stem}-${sheet.platform}.csv`
+}
+
+export function makeImport(read: ReadSheet, options: ImportOptions): ImportFile {
+  const { sheet, directory, title } = read
+  const { exported, zone } = options
+  const plans = read.rows.map((row) => planRow(sheet, row, options))
+  const notes = plans.flatMap((plan) => describeCells(plan, read))
+  for (const plan of plans) record(plan, read, exported)
+  const hasRow = ({ grade }: RowPlan): boolean => cellsOf(sheet.rows, grade.student.id) !== undefined
+  const rows = plans.filter((plan) => plan.isNeeded && hasRow(plan))
+  const describe = (named: readonly RowPlan[], sentence: (names: string) => string): string[] => {
+    const names = formatNames(named.map(({ grade }) => displayName(grade.student)))
+    return names === '' ? [] : [`${title === undefined ? '' : `${title}: `}${sentence(names)}`]
+  }
+  const blocked = [
+    ...describe(
+      plans.filter((plan) => plan.isNeeded && !hasRow(plan)),
+      (names) => `The export has no row for ${names}. Download it with every student, and grade again.`,
+    ),
+    ...describe(
+      rows.filter(({ grade }) => !lastModifiedFor(sheet, grade.student.id, zone).isExact),
+      (names) =>
+        `Moodle may skip ${names}, because Peerlab can't tell exactly when their grade was last modified. ` +
+        (zone === undefined ? "Set the class's time zone, and grade again." : 'If so, enter the grade on Moodle.'),
+    ),
+    ...describe(
+      plans.filter(({ cells, isWithheld }) => !isWithheld && cells.some(isLeftover)),
+      (names) => `The platform has a grade that Peerlab no longer gives ${names}. Clear or excuse it there.`,
+    ),
+  ]
+  const changes = rows.filter(({ isNew }) => isNew).length
+  const mayBeSkipped = rows.some(({ isOutdated }) => isOutdated)
+  const isAwaited = read.needsWriting && rows.length === 0 && plans.every(({ cells }) => cells[0]!.grade === undefined)
+  const text = isAwaited ? undefined : fillSheet(read, rows, zone)
+  return { path: importPath(read), sheet, directory, title, text, changes, mayBeSkipped, blocked, notes }
+}
+
+function planRow(sheet: ImportSheet, row: SheetRow, options: ImportOptions): RowPlan {
+  const { grade, cells, isIgnored } = row
+  const { id } = grade.student
+  const isWithheld = row.isUnidentified || grade.parts.some(({ lab }) => options.isWithheld(id, lab))
+  const canWrite = !isWithheld && !isLocked(sheet, id)
+  const writes = cells.map((cell) => canWrite && cell.grade !== undefined && ['empty', 'ours'].includes(cell.meaning))
+  const isNew = cells.some((cell, i) => writes[i] && cell.value !== normalizeGrade(cell.grade))
+  if (!isWorksheet(sheet)) return { ...row, writes, isWithheld, isNew, isNeeded: writes.includes(true) }
+
+  const cell = cells[0]!
+  const shown = `${describeRow(sheet, id)} ${cell.value}`
+  const earlier = options.exported.get(id)?.findLast((each) => isAbout(each, grade))?.offered
+  const versions = earlier?.shown === shown ? earlier.versions : []
+  const isOutdated = writes[0]! && versions.some((each) => each !== normalizeGrade(cell.grade))
+  // Moodle dates every grade that it has, so this one was typed into the worksheet.
+  const isTyped = canWrite && !isIgnored && cell.meaning === 'number' && lastModifiedOf(sheet, id) === ''
+  const isNeeded = isNew || isOutdated || isTyped
+  const offered = {
+    shown,
+    versions: isNew || isOutdated ? [...new Set([...versions, normalizeGrade(cell.grade)])] : versions,
+  }
+  return { ...row, writes, isWithheld, isNew: isNeeded, isNeeded, isOutdated, offered }
+}
+
+/** A withheld cell keeps its record, so that its question comes back. */
+function record(
+  { grade, cells, writes, isWithheld, offered }: RowPlan,
+  { needsWriting }: ReadSheet,
+  exported: ImportOptions['exported'],
+): void {
+  const before = exported.get(grade.student.id) ?? []
+  const hasRecord = before.some((each) => isAbout(each, grade))
+  const own = cells.map((cell, i): ExportedGrades => {
+    const { column, labs } = cell.target
+    const updated = isWithheld ? cell.record : updateRecord(cell, writes[i]!)
+    return { column: column.name, labs, ...updated, ...(offered && { offered }) }
+  })
+  // Where it doesn't make an entry an edit, a record without values still remembers the column.
+  const kept = own.filter(({ values }) => !needsWriting || hasRecord || values.length > 0)
+  exported.set(grade.student.id, [...before.filter((each) => !isAbout(each, grade)), ...kept])
+}
+
+/** An import can't take a grade back. */
+function isLeftover({ grade, meaning }: GradeCell): boolean {
+  return grade === undefined && meaning === 'ours'
+}
+
+function describeCells(plan: RowPlan, { sheet, title: subject }: ReadSheet): Message[] {
+  const { cells, writes, isWithheld, isIgnored } = plan
+  const { student } = plan.grade
+  return (isWithheld ? [] : cells).flatMap((cell, i) => {
+    const { value, meaning, grade, record: known, target } = cell
+    const label = cells.length === 1 ? '' : ` for ${target.labs.join(' and ')}`
+    const toNote = (text: string, detail: string): Message =>
+      note(text, { subject, student, details: [detail + label] })
+    if (grade === undefined) {
+      if (meaning === 'empty' && known.values.length > 0)
+        return toNote(
+          "Peerlab no longer gives these grades. If you've imported them, clear them there:",
+          known.values.at(-1)!,
+        )
+      return cell.isOverridden && !isIgnored && value !== '0'
+        ? toNote('Keeping your entries on the platform:', value)
+        : []
+    }
+    if (isLocked(sheet, student.id))
+      return toNote("No import can change these overridden or locked grades. The reports have Peerlab's:", `${grade}`)
+    if (cell.isOverridden || meaning === 'unknown')
+      return toNote('Keeping your entries on the platform:', `${value} instead of Peerlab's ${formatGrade(grade)}`)
+    const isChanged = writes[i] && meaning === 'ours' && value !== normalizeGrade(grade)
+    return isChanged
+      ? toNote('The import changes these grades on the platform:', `${value} → ${formatGrade(grade)}`)
+      : []
+  })
+}
