@@ -13,6 +13,7 @@ import { followAssignments, type FollowedAssignments } from '../history/follow-a
 import { keepHeldInputs, withHeldInputs } from '../history/stored-inputs.ts'
 import { note, type Message } from '../messages/message.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
+import { formerlyKnownAs } from '../roster/identity.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { letterGradeName, termGradeName } from '../roster/named-columns.ts'
 import type { Roster } from '../roster/roster.ts'
@@ -157,11 +158,17 @@ class DeclarationReader {
     return { ...described, ...disputes, kind: entry.kind, settings, downloads, isUnlisted }
   }
 
-  /** An assignment without a download still has edits to count, if its worksheet is listed. */
+  /** An assignment without a download still has edits to count, in its listed worksheet or in the stored one. */
   #rereadSheet(entry: LabsEntry): ImportSheet | undefined {
     const stored = this.#findStored(entry)?.settings.sheet
     const reference = entry.rosters.findLast(({ path }) => existsSync(path))
-    return (reference && this.#rosters.forUpload(reference, entry.labs, true)) ?? stored
+    const listed = reference && this.#rosters.forUpload(reference, entry.labs, true)
+    if (listed !== undefined || stored === undefined) return listed
+    const { students } = this.#rosters
+    const ids = new Set(students.map(({ id }) => id))
+    const follow = (rows: ImportSheet['rows'] = []): ImportSheet['rows'] =>
+      rows.map(([id, cells]) => [ids.has(id) ? id : (formerlyKnownAs(id, students)[0]?.id ?? id), cells])
+    return { ...stored, rows: follow(stored.rows), entries: follow(stored.entries) }
   }
 
   async #readDownload(entry: LabsEntry, { path, source }: FileReference, roster: Roster): Promise<ReadDownload> {

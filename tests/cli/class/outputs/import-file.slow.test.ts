@@ -171,3 +171,11 @@ it("counts a make-up grade that was typed on Moodle, but doesn't import it again
   expect([exitCode, moodle.byId('grade')]).toEqual([0, { ann: '50', bob: '52.5' }])
   expect(moodle.imported('Grade', 'exam/gradebook-moodle.csv')).toEqual({ 'Ann Ash': '90' })
 })
+
+it("keeps counting a stored worksheet's edit after its student gets a new ID", async () => {
+  const moodle = new MoodleClass()
+  await moodle.gradeWith(worksheet({ ann: { grade: '70.00', modified: uploaded }, bob: {} }))
+  moodle.setRoster('id,name,email\ns1,Ann Ash,ann@example.org\nbob,Bob Birch,bob@example.org')
+  const { exitCode } = await moodle.gradeFile('roster: roster.csv\nassignments:\n  week: { labs: [03-gossip] }')
+  expect([exitCode, moodle.byId('week')]).toEqual([0, { s1: '70', bob: '25' }])
+})
