@@ -1,6 +1,7 @@
 /** Reads a backup, and replaces a database that can't be read. */
-import { existsSync, readFileSync, renameSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { replacePath } from '../../../shared/replace-path.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { findFreeName } from '../exam/frozen-sheets.ts'
@@ -27,7 +28,7 @@ export function replaceLostDatabase(backup: string, folder: string): string | un
   const findSuffixes = (name: string): string[] => suffixes.filter((suffix) => existsSync(name + suffix))
   const kept = findFreeName(`${path}.damaged`, (name) => findSuffixes(name).length === 0)
   const left = findSuffixes(path)
-  for (const suffix of left) renameSync(path + suffix, kept + suffix)
+  for (const suffix of left) replacePath(path + suffix, kept + suffix)
   writeAtomically(path, readFileSync(join(backup, stateFile)), { mode: statSync(join(backup, stateFile)).mode })
   return left.length === 0 ? undefined : kept
 }
