@@ -43,7 +43,10 @@ test('"class grade" stops immediately on Ctrl+C, then resumes and writes the gra
     code: 0,
     stdout:
       `Graded 3 lab submissions. To see the results, open ${at('marks/index.html')}\n` +
-      `To print the oral exams, open ${at('marks/oral-exams.html')}. The answers are in oral-answers.html.\n`,
+      `To print the oral exams, open ${at('marks/oral-exams.html')}. The answers are in oral-answers.html.\n` +
+      "00-hello: This code didn't get to earn its points: Zed (zed): 00-hello: the code didn't load or run: " +
+      'the file must export a class named Hello, but it exports nothing\n' +
+      `Upload these files from ${at('marks')}, in this order:\n  reports.zip  Your platform: Upload as feedback\n`,
   })
   expect(stderr).not.toMatch(/warning/i)
   const rows: readonly { [column: string]: string }[] = parse(readFileSync(at('marks/gradebook.csv')), {
