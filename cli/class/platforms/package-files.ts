@@ -8,6 +8,7 @@ import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
 import type { CompiledLanguage } from '../../grading/languages/index.ts'
+import { withoutAnswers } from '../../labs/withhold-answers.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { graderPackage } from './grader-lock.ts'
 import { toolchainsFile, toolchainsScript } from './toolchains-script.ts'
@@ -57,6 +58,9 @@ export function graderFiles(lab: GraderLab, folder: string): PackageFiles {
     files.set(`${folder}/${file}`, textFile(`${JSON.stringify(content, null, 2)}\n`))
   }
   if (compilers !== undefined) files.set(`${folder}/${toolchainsFile}`, textFile(toolchainsScript(lab)))
+  // Grading needs no answers, and on some platforms, students can read the autograder.
+  for (const [path, file] of files)
+    files.set(path, { ...file, data: Buffer.from(withoutAnswers(posix.relative(folder, path), file.data)) })
   return files
 }
 

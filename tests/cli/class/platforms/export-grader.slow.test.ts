@@ -72,6 +72,12 @@ test('an exported grader has the starter of each file, including one that studen
   expect(Object.fromEntries(exported)).toEqual(lab.starter)
 })
 
+test('an autograder that students can read has no answers for Rust and Go', () => {
+  smallProject()
+  const hints = textOf(classroom50Files(gossip), 'autograders/03-gossip/peerlab/sdk/starters/03-gossip/text.yaml')
+  expect(hints.match(/^phrases:|\/answer:/gm)).toEqual(['phrases:'])
+})
+
 test('in an exported grader, only the scripts are marked as executable', () => {
   smallProject()
   const packages = [gradescopeFiles(gossip, key), prairielearnFiles(gossip, key, 'a'), classroom50Files(gossip)]
