@@ -36,7 +36,8 @@ withUnpacked(positionals[0], (folder, published) => {
   runNpm(folder, 'install', '--force', '--omit=dev', ...onlyFiles, '--no-audit', '--silent')
   const optionalDependencies = { ...manifest.optionalDependencies, ...esbuildBinaries }
   const bundleDependencies = Object.keys({ ...dependencies, ...optionalDependencies })
-  writeManifest(folder, { ...manifest, optionalDependencies, bundleDependencies })
+  // It has the published package's name and version, so publishing it by mistake would use up that version.
+  writeManifest(folder, { ...manifest, optionalDependencies, bundleDependencies, private: true })
   writeAtomically(file, npmPack(folder))
 })
 if (values['with-node'] === true) {

@@ -226,6 +226,8 @@ it("installs offline with the commands on the presenter's install page", async (
     server.close()
   }
   expect(missing).toEqual([])
+  // npm refuses to publish a private package.
+  expect(JSON.parse(readFileSync(join(folder, 'node_modules/peerlab/package.json'), 'utf8')).private).toBe(true)
   expect(run(folder, 'npx', '--no', 'peerlab', 'init')).toContain('Next: npx peerlab lab next')
   copyDirectory(join(projectRoot, 'solutions', '00-hello'), join(folder, 'labs', '00-hello'))
   peerlab(folder, 'lab', 'check', '00-hello') // Throws if any task fails.
