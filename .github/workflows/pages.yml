@@ -26,7 +26,22 @@ jobs:
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
+    env:
+      ANSWERS: ${{ vars.ANSWERS }}
     steps:
+      # A class is only recorded on the instructor's computer, so we have to ask.
+      - name: Check whether the site may have the answers
+        env:
+          IS_PRIVATE: ${{ github.event.repository.private }}
+        run: |
+          if [ "$ANSWERS" != true ] && [ "$ANSWERS" != false ]; then
+            echo "::error::Should the hints have the labs' answers? Set the repository variable ANSWERS to false for a graded class, or else to true."
+            exit 1
+          fi
+          if [ "$ANSWERS" = false ] && [ "$IS_PRIVATE" != true ]; then
+            echo "::error::This repository is public, so students can read its solutions and answers. Make it private, or publish the built site from another one."
+            exit 1
+          fi
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
@@ -38,7 +53,9 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm ci
-      - run: npm run build -- --site-url "$ADDRESS" --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - run: |
+          if [ "$ANSWERS" = true ]; then options=(--repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"); else options=(--no-answers); fi
+          npm run build -- --site-url "$ADDRESS" "${options[@]}"
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}/
       - uses: actions/upload-pages-artifact@v5

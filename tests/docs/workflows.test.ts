@@ -1,4 +1,5 @@
-/** Checks what "What runs on GitHub" in docs/publishing.md promises. */
+/** Checks what docs/publishing.md promises about the workflows. */
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
@@ -29,4 +30,19 @@ test.for([
 ])('a %s in a %s repository tests on %j', ([event, visibility, systems]) => {
   const github = { event_name: event, event: { repository: { private: visibility === 'private' } } }
   expect(evaluate(read('ci.yml').jobs.test.strategy.matrix.os, { github })).toEqual(systems)
+})
+
+test.skipIf(process.platform === 'win32').for([
+  ['', 'private', 'stops'],
+  ['no', 'private', 'stops'],
+  ['false', 'public', 'stops'],
+  ['false', 'private', 'run build -- --site-url site --no-answers'],
+  ['true', 'public', 'run build -- --site-url site --repository host/repo'],
+])('with ANSWERS="%s" in a %s repository, publishing %s', ([answers, visibility, expected]) => {
+  const scripts = read('pages.yml').jobs.publish.steps.flatMap(({ run }) => run ?? [])
+  const github = { ADDRESS: 'site', GITHUB_SERVER_URL: 'host', GITHUB_REPOSITORY: 'repo' }
+  const env = { ...process.env, ...github, ANSWERS: answers, IS_PRIVATE: String(visibility === 'private') }
+  const script = ['npm() { echo "$*"; }', ...scripts].join('\n')
+  const { status, stdout } = spawnSync('bash', ['-ec', script], { env, encoding: 'utf8' })
+  expect(status === 0 ? stdout.trim().split('\n').at(-1) : 'stops').toBe(expected)
 })
