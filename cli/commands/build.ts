@@ -1,7 +1,7 @@
 import type { Context } from '../shared/context.ts'
 import type { BuildRequest } from '../present/build/build-pages.ts'
 import { Command } from '../shared/help/command.ts'
-import { planHelp } from './common.ts'
+import { allowSolutionsOption, answersHelp, planHelp } from './common.ts'
 
 export function buildCommand(context: Context): Command {
   return new Command('build')
@@ -12,8 +12,9 @@ export function buildCommand(context: Context): Command {
     .option('--repository <url>', 'The URL of your repository, which the footer links to')
     .option('--plan <workshop>', planHelp)
     .option('--with-notes', 'Include the speaker notes, which every visitor will be able to read')
-    .option('--answers', "End each task's hints with its answer (the default, unless you've used --no-answers here)")
+    .option('--answers', answersHelp)
     .option('--no-answers', 'Leave the answers and their code out of the hints, now and in later updates')
+    .option(...allowSolutionsOption)
     .details({ examples: { 'Build the site into ./public': 'npx peerlab build --out public' } })
     .action(async ({ siteUrl, ...options }: BuildRequest & { readonly siteUrl?: string }) => {
       const { buildPages } = await import('../present/build/build-pages.ts')

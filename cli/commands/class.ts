@@ -123,7 +123,7 @@ function initCommand(context: Context): Command {
 function newCommand(context: Context): Command {
   return new Command('new')
     .summary('Create or update the student repository')
-    .description(`Create or update a Git repository for your students. It contains the course without the reference
+    .description(`Create or update a Git repository for your students. It contains the course without the answers, the reference
       solutions, the known-wrong solutions, Peerlab's own tests, or its Git history.`)
     .usage('<dir> --key <file> [options]')
     .argument('<dir>', 'A new or empty directory, or an existing student repository to update')
@@ -137,8 +137,8 @@ function newCommand(context: Context): Command {
       `Comma-separated labs to include or add, such as 03-gossip,discovery (default: every lab for a new repository, and
       no additional labs for an update)`,
     )
-    .option('--answers', "End each task's hints with its answer (the default, unless you've used --no-answers here)")
-    .option('--no-answers', 'Leave the answers and their code out of the hints, now and in later updates')
+    .option('--answers', "End each task's hints with its answer, now and in later updates")
+    .option('--no-answers', 'Leave the answers and their code out of the hints (the default for a new repository)')
     .option(
       '--agents-md',
       "Add an AGENTS.md that asks coding assistants to tutor (the default, unless you've removed it)",

@@ -42,8 +42,11 @@ export function passedFlags(command: Command, names: readonly string[]): readonl
 
 export const allowSolutionsOption = [
   '--allow-solutions',
-  "Copy your own module's files as they are, even if students can then read a lab's solution",
+  "Use your own module's files as they are, even if students can then read a lab's solution",
 ] as const
+
+export const answersHelp =
+  "End each task's hints with its answer (the default, unless you withhold them from a class or a site)"
 
 const { revision } = gradeOptions
 export const revisionOption = [revision.flag, revision.help, revision.collect] as const

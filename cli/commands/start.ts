@@ -1,7 +1,7 @@
 import type { Context } from '../shared/context.ts'
 import { Command } from '../shared/help/command.ts'
 import type { PresentRequest } from '../present/start/present-slides.ts'
-import { moduleHelp, noOpenHelp, planHelp, portHelp } from './common.ts'
+import { allowSolutionsOption, answersHelp, moduleHelp, noOpenHelp, planHelp, portHelp } from './common.ts'
 
 export function startCommand(context: Context): Command {
   return new Command('start')
@@ -25,6 +25,9 @@ export function startCommand(context: Context): Command {
     )
     .option('--site-url <url>', "Link the audience's take-home summaries to your published copy of the course")
     .option('--new-session', "Start a new session, without the previous audience's votes, questions, and names")
+    .option('--answers', answersHelp)
+    .option('--no-answers', 'Leave the answers and their code out of the hints, and offer no offline package')
+    .option(...allowSolutionsOption)
     .option(
       '--edit',
       "Reload a deck as soon as you save it, on this machine only (for authors; can't be used with --share or --plan)",

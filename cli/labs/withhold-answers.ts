@@ -1,4 +1,4 @@
-/** Implements `--no-answers`, which removes the tasks' answers from the files that students get. */
+/** Removes the tasks' answers from the files that students get. */
 import { globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { parse, stringify } from 'yaml'

@@ -13,7 +13,9 @@ export function serveInstallRequest(
   publicOrigin?: string,
 ): boolean {
   if (url !== installPath && url !== packagePath) return false
-  if (file === undefined || !existsSync(file))
+  if (file === undefined)
+    response.writeHead(404).end("This session has no offline package.\nInstall Peerlab from your class's repository.")
+  else if (!existsSync(file))
     response
       .writeHead(404)
       .end("The presenter hasn't built the offline package.\nIn a clone of Peerlab, run: npm run pack:offline")

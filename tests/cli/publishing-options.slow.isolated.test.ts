@@ -1,7 +1,7 @@
 /** Tests the options that decide what other people can see. The bundlers and the server are mocked. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import { buildCommand } from '../../cli/commands/build.ts'
 import { exportPrairielearn } from '../../cli/class/platforms/export-grader.ts'
 import { classCommand } from '../../cli/commands/class.ts'
@@ -10,6 +10,9 @@ import { createOrUpdateClass } from '../../cli/setup/student-repo/new-class.ts'
 import { sessionCommand } from '../../cli/commands/session.ts'
 import { startCommand } from '../../cli/commands/start.ts'
 import { addDecks } from '../../cli/present/build/add-decks.ts'
+import { checkShownSolutions } from '../../cli/class/handout/shown-solutions.ts'
+import { recordAnswersChoice } from '../../cli/labs/answers-choice.ts'
+import { serializeHints } from '../../course/labs/text/page-hints.ts'
 import { reportSession } from '../../cli/present/room/report-room.ts'
 import { builtDecks } from '../../cli/present/start/build-decks.ts'
 import { presentSlides } from '../../cli/present/start/present-slides.ts'
@@ -17,7 +20,7 @@ import { writeFiles } from './support/class.ts'
 import { terminal } from './support/terminal.ts'
 import { createTempDir } from '../support/temp-dir.ts'
 
-vi.mock('../../cli/class/handout/shown-solutions.ts', () => ({ warnAboutShownSolutions: vi.fn() }))
+vi.mock('../../cli/class/handout/shown-solutions.ts', () => ({ checkShownSolutions: vi.fn() }))
 vi.mock('../../cli/class/platforms/export-grader.ts', () => ({ exportPrairielearn: vi.fn() }))
 vi.mock('../../cli/setup/student-repo/new-class.ts', () => ({ createOrUpdateClass: vi.fn() }))
 vi.mock('../../cli/present/build/add-decks.ts', () => ({ addDecks: vi.fn() }))
@@ -31,21 +34,54 @@ vi.mock('../../cli/present/start/build-decks.ts', () => {
 })
 
 const dir = createTempDir()
+const hints = serializeHints([{ lab: 'a', task: 'b', hints: [{ text: 'The answer', isAnswer: true, edits: [] }] }])
+writeFiles(dir, {
+  'built/index.html': `<head></head><script type="application/json" id="peerlab-hints">${hints}</script>`,
+  'built/glossary.html': '',
+  'built/start.html': '<head></head>',
+  'built/systems.html': '',
+  'built/notes.json': '["The secret"]',
+})
+beforeEach(() => void vi.mocked(builtDecks).mockResolvedValue(join(dir, 'built')))
+
+async function buildHasAnswers(out, ...flags) {
+  await buildCommand(terminal()).parseAsync(['--out', out, ...flags], { from: 'user' })
+  return readFileSync(join(out, 'practice/index.html'), 'utf8').includes('The answer')
+}
+
+test('build has the answers unless a class withholds them, which another class with answers does not undo', async () => {
+  expect(await buildHasAnswers(createTempDir())).toBe(true)
+  recordAnswersChoice('/graded', { answers: false })
+  recordAnswersChoice('/ungraded', { answers: true })
+  expect(await buildHasAnswers(createTempDir())).toBe(false)
+  expect(await buildHasAnswers(createTempDir(), '--answers')).toBe(true)
+  expect(await buildHasAnswers(createTempDir())).toBe(false)
+  recordAnswersChoice('/graded', { answers: true })
+  expect(await buildHasAnswers(createTempDir())).toBe(true)
+})
+
+test('a site that withholds the answers keeps them out of other sites, until it gets them back', async () => {
+  const site = createTempDir()
+  await buildHasAnswers(site, '--no-answers')
+  expect([await buildHasAnswers(site), await buildHasAnswers(createTempDir())]).toEqual([false, false])
+  await buildHasAnswers(site, '--answers')
+  expect([await buildHasAnswers(site), await buildHasAnswers(createTempDir())]).toEqual([true, true])
+})
+
+test.each([
+  [[], true],
+  [['--no-answers'], false],
+  [['--no-answers', '--allow-solutions'], true],
+])('build with %j lets slides show a solution: %s', async (flags, isAllowed) => {
+  await buildHasAnswers(createTempDir(), ...flags)
+  expect(vi.mocked(checkShownSolutions).mock.lastCall?.[1]).toEqual({ isAllowed })
+})
 
 test.each([
   [[], false],
   [['--with-notes'], true],
 ])('build --plan with %j publishes speaker notes: %s', async (flags, isPublished) => {
-  writeFiles(dir, {
-    'built/index.html': '<head></head>',
-    'built/glossary.html': '',
-    'built/start.html': '<head></head>',
-    'built/systems.html': '',
-    'built/notes.json': '["The secret"]',
-    'plan.yaml': 'title: Talk\nagenda:\n- slides: a.md',
-    'a.md': '# A\n\n<!-- The secret -->',
-  })
-  vi.mocked(builtDecks).mockResolvedValue(join(dir, 'built'))
+  writeFiles(dir, { 'plan.yaml': 'title: Talk\nagenda:\n- slides: a.md', 'a.md': '# A\n\n<!-- The secret -->' })
   const out = createTempDir()
   await buildCommand(terminal()).parseAsync(['--plan', join(dir, 'plan.yaml'), '--out', out, ...flags], {
     from: 'user',

@@ -16,8 +16,8 @@ export type Target =
 /** The table of contents, which becomes the manual's index and sidebar. */
 export const contentsFile = 'docs/README.md'
 
-/** Presenters solve the labs in place, so a lab's own source files may contain a solution too. */
-const solutionFiles = /^(?:solutions(?:\/|$)|labs\/[^/]+\/(?:src\/)?[^/]+\.ts$)/
+/** Presenters solve the labs in place, so a lab's own source files may contain a solution too. Its tasks have the answers. */
+const solutionFiles = /^(?:solutions(?:\/|$)|labs\/[^/]+\/(?:(?:src\/)?[^/]+\.ts|tasks\.md)$)/
 
 /** Resolves a link in the file `from`, as GitHub does. */
 export function resolveLink(root: string, from: string, href: string): Target {

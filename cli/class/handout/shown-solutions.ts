@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { attachmentsOf } from '../../../course/labs/attachments.ts'
 import type { Context } from '../../shared/context.ts'
 import { addedModules } from '../../shared/course-contents.ts'
+import { CliError, exitCodes } from '../../shared/failure.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { findCopies } from './find-copies.ts'
 import { filesIn, labsIn, labSources, resolveReference, type ModuleFiles } from './module-files.ts'
@@ -10,19 +11,29 @@ import { filesIn, labsIn, labSources, resolveReference, type ModuleFiles } from 
 /** A Slidev snippet or a raw import. Unlike an ordinary import, these publish a file's text. */
 const quotedPath = /^\s*<<<\s*([^\s#{]+)|['"]([^\s'"]+)\?raw\b/gm
 
-/** Lists the pages that show a lab's solution. It's only a warning, because a debrief may show one on purpose. */
-export function warnAboutShownSolutions({ err }: Context): void {
+/**
+ * Looks for a lab's solution in authors' pages, before they're shared.
+ *
+ * @param isAllowed If it's true, a finding is only a warning, because a debrief may show a solution on purpose.
+ * @throws If it's false, and a page shows a solution or can't be checked.
+ */
+export function checkShownSolutions({ err }: Context, { isAllowed }: { readonly isAllowed: boolean }): void {
+  const problem = findProblem()
+  if (problem === undefined) return
+  const fix = 'If the lab is still open, show the starter from labs/ instead of its solution.'
+  if (!isAllowed) throw new CliError(exitCodes.checksFailed, problem, `${fix} Otherwise, add --allow-solutions.`)
+  err.line(`Warning: ${problem}\n${fix}`)
+}
+
+function findProblem(): string | undefined {
   const roots = new Set(addedModules().map(({ root }) => root))
   roots.delete(projectRoot) // The built-in labs' solutions are public.
   try {
     const shown = [...roots].flatMap(findShownSolutions)
-    if (shown.length === 0) return
-    err.line('Warning: Your audience can read solution code in these files:')
-    for (const line of shown) err.line(`  ${line}`)
-    err.line('If the lab is still open, remove that code, or show the starter from labs/ instead.')
+    if (shown.length === 0) return undefined
+    return ['Your audience could read solution code in these files:', ...shown].join('\n  ')
   } catch (error) {
-    // An unfinished lab must not stop a presentation.
-    err.line(`Warning: Couldn't check your slides for solutions. ${(error as Error).message}`)
+    return `Couldn't check your slides for solutions. ${(error as Error).message}`
   }
 }
 

@@ -8,16 +8,13 @@ import { isInstalled } from '../../shared/project.ts'
 import { resolvePresentation } from '../plan/presentation.ts'
 import { addPlan } from './add-plans.ts'
 import { slidesPage } from './page-script/urls.ts'
-import type { PublicUrls } from './public-urls.ts'
-import { publishSite } from './publish-site.ts'
+import { publishSite, type SiteOptions } from './publish-site.ts'
 import { redirectTo } from './redirect-page.ts'
 import { recordFile } from './site-record.ts'
 
-export interface BuildRequest extends PublicUrls {
+export interface BuildRequest extends Omit<SiteOptions, 'siteDir' | 'withNotes' | 'extraSteps'> {
   readonly out: string
   readonly withNotes?: boolean
-  /** Whether the hints include the answers. Default: as in the previous run, or else true. */
-  readonly answers?: boolean | undefined
   /** A built-in plan's name or a plan file, whose slides replace the whole course. */
   readonly plan?: string
 }
@@ -28,7 +25,7 @@ const hostingFiles = /^(?:\.|CNAME$|README|LICENSE)/i
 /** `peerlab build`: builds the course, including the author's modules. */
 export async function buildPages(
   context: Context,
-  { out, withNotes = false, answers, plan, ...urls }: BuildRequest,
+  { out, withNotes = false, plan, ...options }: BuildRequest,
 ): Promise<void> {
   const siteDir = resolve(out)
   checkOutputDir(siteDir)
@@ -38,7 +35,7 @@ export async function buildPages(
     addApiFallback(dir)
   }
   const extraSteps = [{ title: 'Finishing the site', run: addExtras }]
-  await publishSite(context, { ...urls, siteDir, withNotes, answers, extraSteps })
+  await publishSite(context, { ...options, siteDir, withNotes, extraSteps })
   if (plan !== undefined) context.out.line(`  Your workshop is at ${slidesPage}`)
   for (const { id, deck, chapter } of addedModules()) {
     if (deck !== undefined) context.out.line(`  Your deck ${id} is in ${id}/`)

@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { labWorkPath, notesPath, progressPath } from '../../../stage/protocol/messages.ts'
-import { warnAboutShownSolutions } from '../../class/handout/shown-solutions.ts'
+import { checkShownSolutions } from '../../class/handout/shown-solutions.ts'
 import type { Context } from '../../shared/context.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
 import { projectRoot, workspaceRoot } from '../../shared/project.ts'
@@ -18,14 +18,17 @@ import { slidesPage } from './page-script/urls.ts'
 import { publishStarters } from './publish-starters.ts'
 import { addPublicUrls, checkPublicUrls, type PublicUrls } from './public-urls.ts'
 import { updateSite } from './update-site.ts'
+import { chooseAnswers, recordAnswersChoice } from '../../labs/answers-choice.ts'
 import { noAnswersFile, noAnswersNote, removeAnswers } from '../../labs/withhold-answers.ts'
 
 export interface SiteOptions extends PublicUrls {
   readonly siteDir: string
   /** Whether to publish the speaker notes. */
   readonly withNotes: boolean
-  /** Whether the hints include the answers. Default: as in the previous run, or else true. */
+  /** Whether the hints include the answers. Default: true, unless the site or the workspace withholds them. */
   readonly answers?: boolean | undefined
+  /** Publishes authors' slides that show a solution, even though the answers are withheld. */
+  readonly allowSolutions?: boolean | undefined
   /** These run once the directory contains the course. */
   readonly extraSteps: readonly SiteStep[]
 }
@@ -40,8 +43,10 @@ export interface SiteStep {
 /** Builds the course as static files, then prints the output directory and any files that were skipped. */
 export async function publishSite(context: Context, options: SiteOptions): Promise<void> {
   const { siteDir, withNotes, extraSteps } = options
-  const answers = options.answers ?? !existsSync(join(siteDir, noAnswersFile))
+  const previousAnswers = existsSync(join(siteDir, noAnswersFile)) ? false : undefined
+  const { answers, note } = chooseAnswers(options.answers ?? previousAnswers)
   const urls = checkPublicUrls(options)
+  checkShownSolutions(context, { isAllowed: answers || options.allowSolutions === true })
   const courseDir = findCourseDir()
   // The slides' build checks this too, but only after the book's has taken a minute.
   if (courseDir !== projectRoot) assertSupportedSlidev()
@@ -63,13 +68,13 @@ export async function publishSite(context: Context, options: SiteOptions): Promi
       await addPageScript(dir)
     },
   })
+  if (options.answers !== undefined) recordAnswersChoice(siteDir, { answers })
   context.out.line(`Built the site in ${siteDir}`)
-  if (!answers) context.out.line('The hints have no answers. To include them, add --answers.')
+  context.out.line(note)
   for (const file of editedLabFiles) context.out.line(`Published the starter code instead of your version of ${file}.`)
   for (const message of messages) context.out.line(message)
   if (urls.address === undefined)
     context.out.line("To add link previews and a sitemap, pass the site's public URL with --site-url <url>.")
-  warnAboutShownSolutions(context)
 }
 
 /** Returns the directory with the sources of all modules. Throws if the site would have to leave out an author's work. */

@@ -7,10 +7,8 @@
  *     npm run build -- --no-answers                             leave the answers out of the labs' hints
  */
 import { execFileSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { noAnswersFile } from '../../labs/withhold-answers.ts'
 import { publishSite } from '../build/publish-site.ts'
 import { createContext } from '../../shared/context.ts'
 import { checkOptionsKeptByNpm } from '../../shared/npm-options.ts'
@@ -22,6 +20,7 @@ const context = createContext([])
 const typedoc = join(projectRoot, 'node_modules/typedoc/bin/typedoc')
 const siteDir = join(projectRoot, 'slides', 'dist')
 const options = {
+  'allow-solutions': { type: 'boolean' },
   answers: { type: 'boolean' },
   'site-url': { type: 'string' },
   repository: { type: 'string' },
@@ -43,6 +42,7 @@ async function buildSite(): Promise<void> {
     siteDir,
     withNotes,
     answers: values.answers,
+    allowSolutions: values['allow-solutions'],
     extraSteps: [
       {
         title: 'Recording the demos',
@@ -55,8 +55,6 @@ async function buildSite(): Promise<void> {
       { title: 'Finishing the site', run: addCoursePages },
     ],
   })
-  if (!existsSync(join(siteDir, noAnswersFile)))
-    context.out.line('The hints include the answers. To leave them out, run: npm run build -- --no-answers')
 }
 
 function run(program: string, ...args: readonly string[]): void {

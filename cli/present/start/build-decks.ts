@@ -1,8 +1,10 @@
+import { hash } from 'node:crypto'
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { cp, readFile, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
+import { pageWithoutAnswers } from '../../../course/labs/text/page-hints.ts'
 import { isJunk } from '../../../shared/junk-files.ts'
 import { readProgress, type BuildProgress } from '../../../shared/build-progress.ts'
 import { buildsInProgress, cachedBuild, buildDirOf, type BuildTarget } from '../../shared/build-cache.ts'
@@ -29,6 +31,8 @@ export interface BuildOptions extends BuilderControls {
   readonly onCacheMiss?: (part: Part, getProgress: () => BuildProgress | undefined) => void
 }
 
+const workspaceBuildsDir = join(workspaceRoot, '.peerlab', 'builds')
+
 /** It's in a build's directory only while the build is running. */
 const progressFileName = 'build-progress.json'
 
@@ -45,6 +49,18 @@ export const builtDecks = (context: Context, options?: BuildOptions): Promise<st
 
 export const builtPractice = (context: Context, options?: BuildOptions): Promise<string> =>
   built(practice, context, options)
+
+/** A copy of the build, so that no spelling of the page's URL, and no compressed file, leads to the answers. */
+export async function builtPracticeWithoutAnswers(context: Context, options?: BuildOptions): Promise<string> {
+  const source = await builtPractice(context, options)
+  const page = pageWithoutAnswers(await readFile(join(source, 'index.html'), 'utf8'))
+  const cache = { dir: workspaceBuildsDir, digest: hash('sha256', source + page).slice(0, 16) }
+  return await cachedBuild({ name: 'withheld-practice', sources: [], cache }, async (folder) => {
+    await copyBuild(source, folder)
+    await writeFile(join(folder, 'index.html'), page)
+    await compress(folder)
+  })
+}
 
 /** Returns the directory that contains the book as it's published, with the manual in `manual/`. */
 export const builtBook = (context: Context, options?: BuildOptions): Promise<string> => built(read, context, options)
@@ -88,7 +104,7 @@ function filesToBuild({ builtInOnly = false }: BuildOptions): CourseFiles | unde
 
 function targetOf(part: Part, files: CourseFiles | undefined): BuildTarget {
   if (files === undefined) return part
-  return { ...part, cache: { dir: join(workspaceRoot, '.peerlab', 'builds'), digest: digestOfFiles(files) } }
+  return { ...part, cache: { dir: workspaceBuildsDir, digest: digestOfFiles(files) } }
 }
 
 async function ensureBuilt(

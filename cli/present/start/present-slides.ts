@@ -2,6 +2,7 @@ import { existsSync, realpathSync } from 'node:fs'
 import { lecturePlan } from '../../../course/decks/deck-link.ts'
 import { Handout } from '../../../stage/session/handout.ts'
 import type { Presented } from '../../../stage/stage-options.ts'
+import { chooseAnswers } from '../../labs/answers-choice.ts'
 import { DiskWorkspace } from '../../labs/workspace/disk-workspace.ts'
 import type { Context } from '../../shared/context.ts'
 import { isAdded } from '../../shared/course-contents.ts'
@@ -33,6 +34,10 @@ export interface PresentRequest {
   readonly siteUrl?: string | undefined
   /** Whether to start a new session instead of resuming the last one. */
   readonly newSession?: boolean | undefined
+  /** Whether the hints include the answers. Default: true, unless the session is shared and the workspace withholds them. */
+  readonly answers?: boolean | undefined
+  /** Shares authors' slides that show a solution, even though the answers are withheld. */
+  readonly allowSolutions?: boolean | undefined
   /** Whether to use Slidev's development server, which reloads a deck when the author saves it. */
   readonly edit?: boolean | undefined
 }
@@ -48,6 +53,9 @@ async function present(context: Context, request: PresentRequest): Promise<void>
   checkEditOptions(request)
   const publicOrigin = request.publicUrl === undefined ? undefined : parsePublicUrl(request.publicUrl)
   const siteUrl = request.siteUrl === undefined ? undefined : parseSiteUrl(request.siteUrl)
+  const { answers, note: answersNote } = chooseAnswers(
+    request.share === true ? request.answers : (request.answers ?? true),
+  )
   const presentation = resolvePresentation(module, plan)
   const { deck, plan: workshop, added } = presentation
   const hasOwnDesign =
@@ -65,7 +73,12 @@ async function present(context: Context, request: PresentRequest): Promise<void>
   const preferred = await probePreferredPort(requestedPort)
   // We can't reuse a running server with these options, because it may serve other or outdated slides, or only listen on localhost.
   const canReuseServer =
-    workshop === undefined && request.share !== true && !edit && request.newSession !== true && added.length === 0
+    workshop === undefined &&
+    request.share !== true &&
+    answers &&
+    !edit &&
+    request.newSession !== true &&
+    added.length === 0
   const labWorkspace = new DiskWorkspace()
   if (canReuseServer && preferred.deck === realpathSync(deck.path)) {
     const served = await servedWorkspace(preferred.url)
@@ -85,8 +98,8 @@ async function present(context: Context, request: PresentRequest): Promise<void>
     return await editDeck(context, deck, port, onReady)
   }
   if (request.share === true) {
-    const { warnAboutShownSolutions } = await import('../../class/handout/shown-solutions.ts')
-    warnAboutShownSolutions(context)
+    const { checkShownSolutions } = await import('../../class/handout/shown-solutions.ts')
+    checkShownSolutions(context, { isAllowed: answers || request.allowSolutions === true })
   }
   const shared = request.share === true ? startSharing(context, port, publicOrigin) : undefined
   // The presenter can start new sessions while the server is running, and each one gets its own report.
@@ -128,6 +141,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
       shared,
       added,
       labWorkspace,
+      answers,
       progress: { open },
       buildsNext: ['read', 'practice', 'phone', 'stills'],
     },
@@ -136,6 +150,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
       if (shared !== undefined) printSharingUrls(context, port, shared, siteUrl)
       else if (isAdded(deck))
         context.out.line(`To see your changes as you save them, run: npx peerlab start ${deck.id} --edit`)
+      if (!answers) context.out.line(answersNote)
       await stopped
     },
   )
@@ -156,7 +171,7 @@ function handoutOf(context: Context, presentation: Presentation, port: number, s
 
 /** Rebuilds the command line without `--port`, so that a suggested fix keeps the user's other options. */
 function commandLineOf(
-  { module, open, plan, share: isShared, publicUrl, siteUrl, edit }: PresentRequest,
+  { module, open, plan, share: isShared, publicUrl, siteUrl, edit, answers, allowSolutions }: PresentRequest,
   deck: string,
 ): string {
   return [
@@ -166,6 +181,9 @@ function commandLineOf(
     isShared === true ? '--share' : '',
     publicUrl === undefined ? '' : `--public-url ${formatArgument(publicUrl)}`,
     siteUrl === undefined ? '' : `--site-url ${formatArgument(siteUrl)}`,
+    answers === true ? '--answers' : '',
+    answers === false ? '--no-answers' : '',
+    allowSolutions === true ? '--allow-solutions' : '',
     edit === true ? '--edit' : '',
     open ? '' : '--no-open',
   ]

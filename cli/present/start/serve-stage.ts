@@ -19,6 +19,7 @@ import {
   builtLocalStills,
   builtPhonePage,
   builtPractice,
+  builtPracticeWithoutAnswers,
   showsBuildStatus,
 } from './build-decks.ts'
 import { answerWhileBuilding, appNames } from './progress-page.ts'
@@ -43,6 +44,8 @@ export type ServeOptions = Pick<
 > & {
   /** The IDs of the authors' modules and labs that the slides must have. With none, the built-in decks are served. */
   readonly added?: readonly string[] | undefined
+  /** If it's false, the hints have no answers, and there's no offline package, which has the solutions. Default: true. */
+  readonly answers?: boolean
   /** The app that the user will open first (default: the decks). The others are built on their first request. */
   readonly opens?: 'decks' | 'practice'
   /** Printed if the slides have to be built first. */
@@ -65,7 +68,7 @@ const backgroundDelayMs = 5000
 /** Serves the built decks until `work` finishes or the user presses Ctrl+C. */
 export async function withStageServer(
   context: Context,
-  { added = [], opens = 'decks', buildMessage, progress, buildsNext = [], ...options }: ServeOptions,
+  { added = [], answers = true, opens = 'decks', buildMessage, progress, buildsNext = [], ...options }: ServeOptions,
   work: (url: string, stopped: Promise<unknown>) => Promise<unknown>,
 ): Promise<void> {
   if (added.length > 0) requireBuildTools(`The module ${added[0]}`)
@@ -74,7 +77,7 @@ export async function withStageServer(
   const builders: Record<App, Builder> = {
     decks: (controls) => builtDecks(context, { ...controls, builtInOnly: added.length === 0, buildMessage }),
     phone: (controls) => builtPhonePage(context, controls),
-    practice: (controls) => builtPractice(context, controls),
+    practice: (controls) => (answers ? builtPractice : builtPracticeWithoutAnswers)(context, controls),
     embed: (controls) => builtDemos(context, controls),
     read: (controls) => builtLocalBook(context, controls),
     stills: async (controls) => await builtLocalStills(context, await builds.get('read').directory, controls),
@@ -106,7 +109,7 @@ export async function withStageServer(
     runLive: async () => (await import('../../simulate/live/run-for-slide.ts')).runForSlide(),
     network: async () => (await import('../../../network/host/hosted-network.ts')).startNetwork,
     workspace: workspaceRoot,
-    packed: offlinePackage,
+    packed: answers ? offlinePackage : undefined,
     onUnexpectedProxy: () => warnAboutProxy(context),
   })
 

@@ -42,6 +42,7 @@ import {
 import { isTarball, packagedFiles, packForStudents } from './student-package.ts'
 import { referenceSources } from '../../class/similarity/lab-similarity.ts'
 import { openClassRepository, summarizePaths, updateClassRepository, type ClassRepository } from './update-class.ts'
+import { chooseAnswers, recordAnswersChoice } from '../../labs/answers-choice.ts'
 import { noAnswersFile, noAnswersNote, withoutAnswers } from '../../labs/withhold-answers.ts'
 import { readLabText } from '../../labs/read-lab-text.ts'
 
@@ -51,7 +52,7 @@ export interface NewClassRequest {
   readonly labs?: string
   /** Copies the files of authors' modules even if they contain a solution. */
   readonly allowSolutions?: boolean
-  /** Whether the hints include the answers. Default: as in the previous run, or else true. */
+  /** Whether the hints include the answers. Default: as in the previous run, or else false. */
   readonly answers?: boolean | undefined
   /** Whether to include AGENTS.md. Default: true, unless it has been left out or deleted. */
   readonly agentsMd?: boolean | undefined
@@ -97,21 +98,19 @@ export function createOrUpdateClass(
   const isNew = createKeyIfMissing(keyFile)
   const { id } = readKey(keyFile)
   const history: FileHistory = repository?.history ?? new Map()
-  const hadAnswers = !history.has(noAnswersFile)
-  const answers = requested.answers ?? hadAnswers
+  const hadAnswers = repository !== undefined && !history.has(noAnswersFile)
+  const { answers, note } = chooseAnswers(requested.answers ?? hadAnswers)
   const agentsMd = requested.agentsMd ?? !omitsAgentsFile(target, history)
   const { files, readable: overlaps } = classFiles(manifests, handout, { keyFile, history, answers, agentsMd })
   const next = repository === undefined ? create(context, target, files) : update(context, repository, files)
+  recordAnswersChoice(target, { answers })
   const { out } = context
   out.line(
     `${isNew ? 'Created' : 'Using the existing'} key ${id} in ${keyFile}.${isNew ? ' Keep a backup of this file.' : ''}`,
   )
-  out.line(
-    answers
-      ? "The hints include the tasks' answers. To leave them out, add --no-answers."
-      : 'The hints have no answers. To include them, add --answers.',
-  )
-  if (repository !== undefined && hadAnswers && !answers)
+  out.line(note)
+  if (!answers) out.line('"start --share" and "build" will leave them out too.')
+  if (hadAnswers && !answers)
     out.line(
       'Earlier commits, and any hints that you edited, still have them. For a clean history, use a new directory.',
     )
@@ -274,7 +273,7 @@ function taskFile(manifest: Manifest): [path: string, content: Uint8Array][] {
   const { root } = foldersOf(manifest.id)
   const path = `labs/${manifest.id}/tasks.md`
   if ((isInstalled && root === projectRoot) || !existsSync(join(root, path))) return []
-  readLabText(manifest) // Throws for a misspelled heading, under which an answer would escape --no-answers.
+  readLabText(manifest) // Throws for a misspelled heading, under which an answer would reach the students.
   return [[path, readFileSync(join(root, path))]]
 }
 

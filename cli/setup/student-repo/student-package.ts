@@ -52,7 +52,7 @@ export function packagedFiles(
 export function packForStudents(
   manifests: readonly Manifest[],
   keyFile: string,
-  { answers } = { answers: true },
+  { answers }: { readonly answers: boolean },
 ): Uint8Array {
   const isIncluded = ({ id }: Manifest): boolean => manifests.some((each) => each.id === id)
   const others = readPackagedManifests().filter((each) => !isIncluded(each))

@@ -20,7 +20,7 @@ export function hintHeading({ isAnswer }: Hint, index: number): string {
   return isAnswer ? 'Answer' : `Hint ${index + 1}`
 }
 
-/** Whether `--no-answers` leaves the hint out. An author may have put code in any hint. */
+/** Whether the hint is withheld with the answers. An author may have put code in any hint. */
 export function givesAnswer({ isAnswer, text }: Hint): boolean {
   return isAnswer || hasCodeBlock(text)
 }

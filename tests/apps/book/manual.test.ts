@@ -70,10 +70,15 @@ test.each([
   ['[x](b.md)', "b.md, but docs/b.md doesn't exist"],
   ['[x](#b)', '#b, but docs/a.md has no such heading'],
   ['[x](../labs/01-x/x.ts)', '../labs/01-x/x.ts, but publishing it could reveal a solution'],
+  ['[x](../labs/01-x/tasks.md)', '../labs/01-x/tasks.md, but publishing it could reveal a solution'],
   ['[x](../../x)', "../../x, but the website doesn't include hidden files"],
   ['![x](https://example.org/x.png)', 'https://example.org/x.png, but the manual works offline'],
 ])('reports the broken link %s with its page, and removes the link', async (link, problem) => {
-  const { brokenLinks, pages } = await build({ 'docs/a.md': `# A\n\n${link}`, 'labs/01-x/x.ts': '' })
+  const { brokenLinks, pages } = await build({
+    'docs/a.md': `# A\n\n${link}`,
+    'labs/01-x/x.ts': '',
+    'labs/01-x/tasks.md': '',
+  })
   expect(brokenLinks).toEqual([expect.stringContaining(`docs/a.md links to ${problem}`)])
   expect(pages[0]!.html).not.toMatch(/href=|src=/)
 })

@@ -5,12 +5,13 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { gunzipSync } from 'node:zlib'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createContext } from '../../../cli/shared/context.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { builtPractice } from '../../../cli/present/start/build-decks.ts'
+import { builtPractice, builtPracticeWithoutAnswers } from '../../../cli/present/start/build-decks.ts'
 import { unpack } from '../../../apps/practice/lab-archive.ts'
 import { strings } from '../../../apps/practice/strings.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
@@ -46,6 +47,16 @@ afterAll(async () => {
   await visitor?.close()
   site?.server.close()
   site?.server.closeAllConnections()
+})
+
+test('no file of the build without answers has one, even a compressed file', async () => {
+  const filesWithAnswer = (dir) =>
+    readdirSync(dir).filter((name) => {
+      const bytes = readFileSync(join(dir, name))
+      return (name.endsWith('.gz') ? gunzipSync(bytes) : bytes).includes('bytes.push((rest % 128) + 128)')
+    })
+  expect(filesWithAnswer(folder)).toEqual(['index.html', 'index.html.gz'])
+  expect(filesWithAnswer(await builtPracticeWithoutAnswers(createContext([])))).toEqual([])
 })
 
 const waitForText = (text: string) => page.getByText(text).first().waitFor()

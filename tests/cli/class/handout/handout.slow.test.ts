@@ -14,7 +14,7 @@ import { createTempDir } from '../../../support/temp-dir.ts'
 
 const { prepareHandout } = await inWorkspace<typeof Handout>('class/handout/handout.ts')
 const { moduleFiles } = await inWorkspace<typeof Files>('class/handout/module-files.ts')
-const { warnAboutShownSolutions } = await inWorkspace('class/handout/shown-solutions.ts')
+const { checkShownSolutions } = await inWorkspace('class/handout/shown-solutions.ts')
 const { findManifest } = await inWorkspace<typeof Manifests>('grading/lab/manifest.ts')
 const { initModule } = await inWorkspace<typeof Init>('setup/init/init-module.ts')
 
@@ -152,6 +152,11 @@ it.each([
   expect(publishingWarning()).toContain(`  slides/relays/${file}`)
 })
 
+it('refuses to share a slide that shows a solution while the answers are withheld', () => {
+  writeFiles(workspace, { 'slides/relays/slides.md': '<<< ../../solutions/relays/relay.ts' })
+  expect(() => checkShownSolutions(terminal(), { isAllowed: false })).toThrow('  slides/relays/slides.md')
+})
+
 it("doesn't warn about a module whose demos run the solution, and whose slides show the starter", () => {
   edit('slides/relays/slides.md', /$/, '\n<<< ../../labs/relays/relay.ts\n<<< ../../scenarios/relays.ts')
   expect(publishingWarning()).toBe('')
@@ -159,6 +164,6 @@ it("doesn't warn about a module whose demos run the solution, and whose slides s
 
 function publishingWarning(): string {
   const context = terminal()
-  warnAboutShownSolutions(context)
+  checkShownSolutions(context, { isAllowed: true })
   return context.captured.err
 }

@@ -7,8 +7,9 @@ import fs, { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync,
 import { join } from 'node:path'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { createOrUpdateClass, type NewClassRequest } from '../../../../cli/setup/student-repo/new-class.ts'
+import { chooseAnswers } from '../../../../cli/labs/answers-choice.ts'
 import { UsageError } from '../../../../cli/shared/failure.ts'
-import { projectRoot } from '../../../../cli/shared/project.ts'
+import { projectRoot, workspaceRoot } from '../../../../cli/shared/project.ts'
 import { captureOutput, writeFiles } from '../../support/class.ts'
 import { replaceBuiltin } from '../../support/replace-builtin.ts'
 import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
@@ -27,7 +28,10 @@ const testFiles = new Map(
 let folder: string
 const at = (name: string): string => join(folder, name)
 const read = (name: string): string => readFileSync(at(name), 'utf8')
-beforeEach(() => void (folder = createTempDir()))
+beforeEach(() => {
+  folder = createTempDir()
+  rmSync(join(workspaceRoot, '.peerlab', 'no-answers.txt'), { force: true })
+})
 
 /** @param env environment variables to override */
 function make(
@@ -99,18 +103,31 @@ it('"class new" writes the student repository even if git isn\'t installed, and 
   expect(make('other', { labs: 'hello' }, { PATH: folder })).not.toContain('parts of a solution')
 })
 
-it('withholds the answers, also from a lab that is added later, until the instructor asks for them', () => {
-  const parts = (lab: string) => [...new Set(read(`students/labs/${lab}/tasks.md`).match(/### (?:Hint|Answer)|```/g))]
-  make('students', { answers: false })
+const hintParts = (lab) => [...new Set(read(`students/labs/${lab}/tasks.md`).match(/### (?:Hint|Answer)|```/g))]
+
+it('withholds the answers by default, also from a lab that is added later', () => {
+  make('students')
   expect(make('students', { labs: 'eclipse' })).toContain('The hints have no answers')
-  expect(['03-gossip', '05-eclipse'].flatMap(parts)).toEqual(['### Hint', '### Hint'])
+  expect(['03-gossip', '05-eclipse'].flatMap(hintParts)).toEqual(['### Hint', '### Hint'])
+})
+
+it('keeps the answers in a repository that has them, until the instructor withholds them', () => {
   make('students', { answers: true })
-  expect(parts('03-gossip')).toContain('### Answer')
+  make('students', { labs: 'eclipse' })
+  expect(hintParts('05-eclipse')).toContain('### Answer')
   expect(make('students', { answers: false })).toContain('Earlier commits')
+  expect(hintParts('05-eclipse')).toEqual(['### Hint'])
+})
+
+it('makes the workspace withhold the answers for as long as the repository does', () => {
+  make('students')
+  expect(chooseAnswers(undefined).note).toContain(`because you withhold them in ${at('students')}.`)
+  make('students', { answers: true })
+  expect(chooseAnswers(undefined).answers).toBe(true)
 })
 
 it("asks coding assistants to stay out of the answers that there are, and keeps the instructor's edits", () => {
-  make('students')
+  make('students', { answers: true })
   expect(read('students/AGENTS.md')).toMatch(/`labs\/\*\/tasks.md`.* contain the answers/)
   make('students', { answers: false })
   expect(read('students/AGENTS.md')).toContain('hints have no answers')

@@ -93,7 +93,7 @@ it('the student package built from an installed Peerlab excludes solutions, unas
   ]
   let tarball: Uint8Array
   try {
-    tarball = packForStudents([gossip, { ...gossip, id: 'own' }], join(projectRoot, 'key'))
+    tarball = packForStudents([gossip, { ...gossip, id: 'own' }], join(projectRoot, 'key'), { answers: true })
   } finally {
     for (const each of undo) each()
   }
