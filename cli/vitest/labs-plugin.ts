@@ -1,12 +1,13 @@
 /** Editors start Vitest with the system's Node, so this file and its imports have to work on Node 20. */
 import { existsSync } from 'node:fs'
 import inspector from 'node:inspector'
-import { basename, join, posix, relative, resolve } from 'node:path'
+import { basename, dirname, join, posix, relative, resolve } from 'node:path'
 import type { Plugin, ViteUserConfig } from 'vitest/config'
 import type { Vitest } from 'vitest/node'
 import { junkPatterns } from '../../shared/junk-files.ts'
 import { namesIn } from '../../shared/list-files.ts'
 import { engineEntries } from '../../compiler/engine-entries.ts'
+import { findSource } from '../../compiler/find-source.ts'
 import { isTestFile } from '../../compiler/labs/source-rules.ts'
 import { defaultLoopLimitMs, guardLoopsWithMap } from '../../compiler/scenarios/guard-loops.ts'
 import { messageBoard } from '../../course/labs/message-board.ts'
@@ -73,7 +74,10 @@ export function labsPlugin(): Plugin {
       isDebugging = vitest.config.inspector.enabled === true || inspector.url() !== undefined
       if (isDebugging) context.project.config.testTimeout = 0
     },
-    resolveId(specifier) {
+    resolveId(specifier, importer) {
+      const source = importer && findSource(specifier, dirname(importer))
+      // Vite still has to follow links and normalize the path.
+      if (source && source !== resolve(importer)) return this.resolve(source, importer)
       const entry = engineEntries[specifier]?.replace(/\.ts$/, '.js')
       const dir = entry === undefined ? '' : builtEngine()
       return dir === '' ? undefined : join(dir, entry!).replaceAll('\\', '/')

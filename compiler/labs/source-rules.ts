@@ -35,8 +35,7 @@ export interface LabImport {
 }
 
 /**
- * Returns a library's name or the path of the imported file, or undefined if the import isn't allowed. Editors
- * complete `helper.ts` as `./helper` or `./helper.js`, so both work.
+ * Returns a library's name or the path of the imported file, or undefined if the import isn't allowed.
  *
  * @param isLabFile whether a path, relative to the lab's directory, names a file inside that directory
  */
@@ -46,10 +45,20 @@ export function resolveImport(
 ): string | undefined {
   if (specifier === labLibrary || (specifier === capstoneLibrary && capstoneMainFiles.has(mainFile))) return specifier
   if (isDynamic || !specifier.startsWith('.')) return undefined
-  const path = `${importer}/../${specifier}`
-  return [path, path.replace(/\.([cm]?)js$/, '.$1ts'), `${path}.ts`, `${path}.js`, `${path}/index.ts`]
-    .map(normalize)
-    .find((candidate) => codeFile.test(candidate) && isLabFile(candidate))
+  const paths = importCandidates(`${importer}/../${specifier}`).map(normalize)
+  // A main file that only re-exports its JavaScript namesake doesn't mean to import itself.
+  return paths
+    .sort((a, b) => Number(a === importer) - Number(b === importer))
+    .find((path) => codeFile.test(path) && isLabFile(path))
+}
+
+/**
+ * Lists the files that an import path can refer to, in TypeScript's order. A source comes before its compiled output,
+ * which may be stale, so that we run the code that the editor shows.
+ */
+export function importCandidates(path: string): string[] {
+  const source = path.replace(/\.([cm]?)js$/, '.$1ts')
+  return [...new Set([source, path, `${path}.ts`, `${path}.js`, `${path}/index.ts`, `${path}/index.js`])]
 }
 
 /**

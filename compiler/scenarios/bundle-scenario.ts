@@ -4,6 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { build, type BuildFailure, type BuildOptions, type Message, type Plugin } from 'esbuild'
 import { readText } from '../../shared/read-text.ts'
 import { engineEntries } from '../engine-entries.ts'
+import { findSource } from '../find-source.ts'
 import { defaultLoopLimitMs, guardLoops } from './guard-loops.ts'
 
 const engineDir = fileURLToPath(new URL('../../engine', import.meta.url))
@@ -55,7 +56,7 @@ export async function bundleCode(
     const { outputFiles, metafile } = await build({
       ...entry,
       absWorkingDir: baseDir,
-      plugins: [resolveEnginePlugin(target), loadSourcePlugin(transform)],
+      plugins: [resolveEnginePlugin(target), preferSourcesPlugin, loadSourcePlugin(transform)],
       bundle: true,
       write: false,
       metafile: true,
@@ -111,6 +112,17 @@ function resolveEnginePlugin(target: BundleTarget): Plugin {
       })
     },
   }
+}
+
+/** esbuild already prefers TypeScript for an import without an extension. */
+export const preferSourcesPlugin: Plugin = {
+  name: 'prefer-sources',
+  setup({ onResolve }) {
+    onResolve({ filter: /^\..*\.[cm]?js$/ }, ({ path, resolveDir }) => {
+      const source = findSource(path, resolveDir)
+      return source === undefined ? undefined : { path: source }
+    })
+  },
 }
 
 export type Transform = (source: string, path: string) => string

@@ -5,6 +5,7 @@ import { scenarios, type Scenario } from '@peerlab/engine'
 import { build } from 'esbuild'
 import { filesUnder } from '../../shared/list-files.ts'
 import { engineEntries } from '../engine-entries.ts'
+import { preferSourcesPlugin } from './bundle-scenario.ts'
 
 /** Points to the engine's sources, because the engine that this process loaded may be a prebuilt bundle. */
 const engineDir = fileURLToPath(new URL('../../engine/', import.meta.url))
@@ -49,6 +50,7 @@ export async function bundleSimulator(
       loader: 'ts',
     },
     plugins: [
+      preferSourcesPlugin,
       {
         name: 'chosen-scenarios',
         setup({ onResolve }) {

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { namesIn } from '../../../shared/list-files.ts'
-import { isTestFile } from '../../../compiler/labs/source-rules.ts'
+import { importCandidates, isTestFile } from '../../../compiler/labs/source-rules.ts'
 import { attachmentsOf } from '../../../course/labs/attachments.ts'
 import { starterNames, type Manifest } from '../../../course/labs/manifest.ts'
 import type { CourseContents } from '../../../course/modules/find-modules.ts'
@@ -96,8 +96,7 @@ function referencesOf(root: string, path: string, bytes: Buffer): readonly strin
   return (bytes.toString().match(relativePath) ?? []).flatMap((reference) => {
     const target = posix.join(posix.dirname(path), reference)
     if (/^(?:\.|node_modules\/)/.test(target)) return []
-    const spellings = [target, `${target}.ts`, `${target}.js`, `${target}/index.ts`, target.replace(/\.js$/, '.ts')]
-    return spellings.find((each) => statOf(join(root, each))?.isFile() === true) ?? []
+    return importCandidates(target).find((each) => statOf(join(root, each))?.isFile() === true) ?? []
   })
 }
 

@@ -76,3 +76,16 @@ test('each lab in a clone has the same configuration as in a workspace', () => {
   for (const [path, text] of readManifests().map(labVitestFile))
     expect(readFileSync(join(projectRoot, path), 'utf8'), path).toBe(text)
 })
+
+test("a student's own test imports a TypeScript source instead of its compiled output", async () => {
+  const workspace = new StudentWorkspace('00-hello')
+  workspace.write({
+    'labs/00-hello/rank.ts': "export default 'source'",
+    'labs/00-hello/rank.js': "export default 'stale'",
+    'labs/00-hello/own.test.ts': `import { expect, test } from 'vitest'
+import withExtension from './rank.js'
+import withoutExtension from './rank'
+test('own', () => expect([withExtension, withoutExtension]).toEqual(['source', 'source']))`,
+  })
+  expect((await workspace.runVitest('own.test')).tests).toMatchObject([{ status: 'passed' }])
+})

@@ -110,3 +110,22 @@ test("the practice site's compiler preserves line numbers when one export statem
   const { scripts } = compile({ 'main.ts': 'export const a = 1, // one\n\n  b = fail()' })
   expect(scripts['main.ts']!.split('\n')[2]).toContain('fail()')
 })
+
+describe.each(Object.entries(compilers))('%s resolves imports as TypeScript does', (_, run) => {
+  test.each([
+    ['./rank.js', 'rank.ts', 'rank.js'],
+    ['./rank.mjs', 'rank.mts', 'rank.mjs'],
+    ['./rank.cjs', 'rank.cts', 'rank.cjs'],
+    ['./rank', 'rank.ts', 'rank.js'],
+    ['./rank', 'rank.js', 'rank/index.ts'],
+    ['./rank', 'rank/index.ts', 'rank/index.js'],
+    ['./rank', 'rank/index.js', 'rank.mts'],
+  ])('%s gets %s instead of %s', async (specifier, chosen, other) => {
+    const files = { [other]: 'export const value = 0', [chosen]: 'export const value = 42' }
+    expect(await run({ 'main.ts': `export { value } from '${specifier}'`, ...files })).toBe(42)
+  })
+
+  test('a file can re-export its JavaScript namesake', async () => {
+    expect(await run({ 'main.ts': "export * from './main.js'", 'main.js': 'export const value = 42' })).toBe(42)
+  })
+})

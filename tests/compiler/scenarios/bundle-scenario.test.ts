@@ -72,3 +72,13 @@ test('reports at most three errors, each with its file, line number, and source 
   expect(await bundleError('{\n')).toBe('a.ts:2: Unexpected end of file')
   await expect(bundleScenario(join(dirWith({}), 'a.ts'), 'node')).rejects.toThrow(/^Could not resolve ".*a\.ts"$/)
 })
+
+test('an import of a JavaScript file gets its TypeScript source if both exist', async () => {
+  const folder = dirWith({
+    'a.ts': "export * from './b.js'",
+    'b.ts': 'export const b = 1',
+    'b.js': 'export const b = 0',
+  })
+  const { files } = await bundleScenario(join(folder, 'a.ts'), 'node')
+  expect(files.toSorted()).toEqual(['a.ts', 'b.ts'].map((name) => join(folder, name)))
+})
