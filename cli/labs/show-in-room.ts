@@ -4,7 +4,7 @@ import { namesIn } from '../../shared/list-files.ts'
 import { labWorkPath, type LabWork, type LabWorkReceipt } from '../../stage/protocol/messages.ts'
 import type { Context } from '../shared/context.ts'
 import { ExecutionError, UsageError } from '../shared/failure.ts'
-import { isTestFile } from '../../compiler/labs/source-rules.ts'
+import { readHelpers } from '../../course/labs/lab-directory.ts'
 import { readText } from '../../shared/read-text.ts'
 import { resolveLab } from './resolve-lab.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
@@ -85,7 +85,7 @@ async function upload(room: LabSession | undefined, lab: Manifest, command: 'sen
   const { from, name } = room
   const source = workingSource(lab)
   const files =
-    source === undefined ? readLabFiles(id) : Object.fromEntries(source.files.map(({ path, text }) => [path, text]))
+    source === undefined ? readLabFiles(lab) : Object.fromEntries(source.files.map(({ path, text }) => [path, text]))
   const work = { from, name, lab: id, files, plays: command === 'join' }
   const { number, problem } = await send(room, work, source === undefined ? requestTimeoutMs : compileTimeoutMs)
   return { participant: name === undefined ? `number ${number}` : `${name}, number ${number}`, problem }
@@ -115,9 +115,10 @@ async function send({ address }: LabSession, work: LabWork, timeoutMs: number): 
   throw new UsageError(reason, advice)
 }
 
-/** Includes every TypeScript file in the directory but the tests, because the main file may import them. */
-function readLabFiles(id: string): NonNullable<LabWork['files']> {
-  const dir = foldersOf(id).work
-  const names = namesIn(dir).filter((name) => name.endsWith('.ts') && !isTestFile(name))
+/** Returns the lab's own files and the helpers that they import. The server doesn't accept subdirectories. */
+function readLabFiles(lab: Manifest): NonNullable<LabWork['files']> {
+  const dir = foldersOf(lab.id).work
+  const helpers = readHelpers(dir, lab)
+  const names = namesIn(dir).filter((name) => lab.files.includes(name) || Object.hasOwn(helpers, name))
   return Object.fromEntries(names.map((name) => [name, readText(join(dir, name))]))
 }
