@@ -19,7 +19,7 @@ export type LabProgram = LabScript | LabModule
 
 /** This machine can't compile the code, which says nothing about the code, so it must not produce a grade. */
 export class CompilerUnavailable extends ExecutionError {
-  /** The language whose toolchain is missing or broken. Undefined if the compiler only ran out of time. */
+  /** The language whose toolchain is missing or broken. Undefined if the compiler only ran out of time or was killed. */
   readonly unsupportedLanguage: CompiledLanguage | undefined
 
   constructor(message: string, fix: string, unsupportedLanguage?: CompiledLanguage) {

@@ -130,14 +130,14 @@ async function compileRust(
     ...crates.flatMap((crate) => externFlags(sdk, crate)),
     `src/${main}`,
   ])
+  if (status === 'stopped') return timedOut
   // Errors can quote any file that the compiler has read, so we show nothing until we know which files those are.
   const depInfoSize = statSync(join(dir, 'inputs.d'), { throwIfNoEntry: false })?.size ?? 0
-  if (depInfoSize === 0) return status === 'stopped' ? timedOut : await findSyntaxErrors(rustc, files, sandbox)
+  if (depInfoSize === 0) return await findSyntaxErrors(rustc, files, sandbox)
   // A list that reached the limit on file sizes would be incomplete.
   if (depInfoSize > maxDepInfoBytes) return rejected(readsOtherFiles)
   const violation = findForeignInput(readFileSync(join(dir, 'inputs.d'), 'utf8'), files)
   if (violation !== undefined) return rejected(violation)
-  if (status === 'stopped') return timedOut
   return status === 'succeeded' ? await link(linker, stderr, sandbox) : rejected(explainCrates(stderr))
 }
 

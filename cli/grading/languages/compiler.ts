@@ -37,7 +37,7 @@ export const sdkBuildTimeoutMs = 900_000
 export const timedOut: CompileResult = {
   kind: 'unavailable',
   reason: 'timeout',
-  message: 'The compiler ran out of time.',
+  message: 'The compiler ran out of time or was killed.',
   fix: 'Try again when the machine is under less load. If it happens again, look for a macro or constant that never finishes.',
 }
 

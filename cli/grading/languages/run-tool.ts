@@ -9,7 +9,7 @@ export interface ToolOptions {
 }
 
 export interface ToolResult {
-  /** `stopped` means that a time limit or the signal ended the process, and `missing` that it couldn't be started. */
+  /** `stopped` means that a time limit, a signal, or the machine ended the process, and `missing` that it can't be run. */
   readonly status: 'succeeded' | 'failed' | 'stopped' | 'missing'
   readonly stdout: string
   readonly stderr: string
@@ -36,15 +36,29 @@ export function runTool(command: readonly string[], { cwd, env, timeoutMs, signa
     const stop = (): void => finish('stopped')
     const timer = setTimeout(stop, timeoutMs)
     signal?.addEventListener('abort', stop)
-    child.on('error', () => finish('missing'))
+    child.on('error', ({ code }: NodeJS.ErrnoException) =>
+      finish(/^E(?:AGAIN|.FILE)$/.test(code ?? '') ? 'stopped' : 'missing'),
+    )
     child.on('close', (code, exitSignal) => {
-      finish(code === 0 ? 'succeeded' : wasKilled(code, exitSignal) ? 'stopped' : 'failed')
+      finish(
+        code === 0 ? 'succeeded' : wasStopped(code, exitSignal, output.stdout + output.stderr) ? 'stopped' : 'failed',
+      )
     })
     if (signal?.aborted === true) stop()
   })
 }
 
-/** The kernel enforces a CPU limit with these signals, which a wrapper process reports as an exit code above 128. */
-function wasKilled(code: number | null, signal: NodeJS.Signals | null): boolean {
-  return (['SIGKILL', 'SIGXCPU'] as const).some((name) => signal === name || code === 128 + constants.signals[name])
+/** The signals that a compiler raises itself, for example when it reaches its memory limit. */
+const crashSignals = (['SIGABRT', 'SIGSEGV', 'SIGILL', 'SIGTRAP'] as const).map((name) => constants.signals[name])
+
+/** Go turns some signals into an exit code, `unshare` 2.38 does the same for SIGKILL, and a fork can fail. */
+const interruption =
+  /^SIG(?:QUIT|ABRT): |^(?:unshare|bwrap|sh): .*(?:sigprocmask|fork|allocate memory)|Resource temporarily unavailable|failed to create new OS thread/im
+
+/** A tool that fails because of its input always says why. A wrapper process reports signal n as exit code 128 + n. */
+function wasStopped(code: number | null, signal: NodeJS.Signals | null, output: string): boolean {
+  const signalNumber = signal === null ? code! - 128 : constants.signals[signal]
+  if (signalNumber === constants.signals.SIGXFSZ) return false // It reached our limit on file sizes.
+  const wasKilled = signalNumber > 0 && signalNumber <= 64 && !crashSignals.includes(signalNumber)
+  return wasKilled || output.trim() === '' || interruption.test(output)
 }

@@ -77,10 +77,19 @@ describe.skipIf(process.platform === 'win32')('a toolchain', () => {
     })
   })
 
-  test('that the kernel stops for using too much CPU time counts as stopped, not as failed', async () => {
+  test.each([
+    ['echo warning; kill -XCPU $$', 'stopped'],
+    ['echo warning; kill -TERM $$', 'stopped'],
+    ['echo warning; exit 129', 'stopped'],
+    ['echo unshare: sigprocmask unblock failed; exit 1', 'stopped'],
+    ['echo runtime: failed to create new OS thread; exit 2', 'stopped'],
+    ['exit 2', 'stopped'],
+    ['echo error; exit 1', 'failed'],
+    ['echo memory allocation failed; kill -ABRT $$', 'failed'],
+    ['kill -XFSZ $$', 'failed'],
+  ])('that ends with "%s" counts as %s', async (script, status) => {
     const options = { cwd: '.', env: {}, timeoutMs: 60_000 }
-    expect(await runTool(['/bin/sh', '-c', 'ulimit -c 0; kill -XCPU $$'], options)).toMatchObject({ status: 'stopped' })
-    expect(await runTool(['/bin/sh', '-c', 'exit 1'], options)).toMatchObject({ status: 'failed' })
+    expect(await runTool(['/bin/sh', '-c', `ulimit -c 0; ${script}`], options)).toMatchObject({ status })
   })
 })
 
