@@ -46,6 +46,9 @@ async function handleRequest({ folder: dir, file, isCounted }: BundleRequest): P
     return { script: { code: counted, map: shiftColumns(map, shifts) } }
   } catch (error) {
     if (error instanceof LabProblem) return { problem: error.message }
+    // The parser rejects some code that esbuild accepts, such as deep nesting. Its positions refer to the bundle.
+    if (error instanceof SyntaxError || error instanceof RangeError)
+      return { problem: `can't bundle ${file}: ${error.message.replace(/ \(\d+:\d+\)$/, '')}` }
     throw error
   }
 }

@@ -5,20 +5,18 @@ import type { LabScript } from '../../compiler/labs/bundle.ts'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
 import { projectRoot } from '../shared/project.ts'
 import type { BundleResponse, BundleMessage, BundleRequest } from './bundle-process.ts'
-import { killGroup, groupCpuTimeMs, spawnGroup, withoutNodeOptions } from './sandbox/process-group.ts'
+import { killGroup, spawnGroup, withoutNodeOptions } from './sandbox/process-group.ts'
 import { graderPrograms, type GraderPrograms } from './programs/programs.ts'
 import { protections } from './sandbox/protections.ts'
+import { outOfMemoryPattern } from './sandbox-failure.ts'
 
 /** Bundling normally takes a fraction of a second, so we assume that a process this slow has hung. */
 const timeoutMs = 60_000
 
 export type BundleResult =
   | BundleResponse
-  /**
-   * The process failed without a response. `wasBusy` means that the machine was busy, so the process got very little
-   * CPU time.
-   */
-  | { readonly processFailure: string; readonly wasBusy?: boolean }
+  /** The process failed without a response. `isOverLimit` means that it reported running out of memory or stack. */
+  | { readonly processFailure: string; readonly isOverLimit?: boolean }
 
 /**
  * Bundles lab files one at a time, in a child process with time and memory limits. The process never runs student code,
@@ -46,11 +44,13 @@ export class Bundler {
       result = await this.#attempt(dir, file, signal)
     }
     if (signal.aborted) return undefined
-    if ('processFailure' in result && result.wasBusy === true) {
-      throw new ExecutionError(`The machine was too busy to bundle ${file}.`, "Try again when it's under less load.")
-    }
     if ('script' in result) return result.script
-    throw new LabProblem('problem' in result ? result.problem : `bundling ${file} exceeded the time or memory limit`)
+    if ('problem' in result) throw new LabProblem(result.problem)
+    if (result.isOverLimit === true) throw new LabProblem(`bundling ${file} exceeded the memory limit`)
+    throw new ExecutionError(
+      `Couldn't bundle ${file}, because ${result.processFailure}.`,
+      'Try again when the machine has less load and more free memory.',
+    )
   }
 
   /** Kills the idle process, which would otherwise keep running. */
@@ -84,7 +84,7 @@ export interface BundleOptions {
 
 function startBundler({ bundler }: GraderPrograms): ChildProcess {
   const command = [...protections().helperPrefix, process.execPath, bundler]
-  return spawnGroup(command, { env: withoutNodeOptions(), stdio: ['ignore', 'ignore', 'ignore', 'ipc'] }).on(
+  return spawnGroup(command, { env: withoutNodeOptions(), stdio: ['ignore', 'ignore', 'pipe', 'ipc'] }).on(
     'error',
     () => undefined,
   )
@@ -98,25 +98,28 @@ export async function bundleOnce(
 ): Promise<BundleResult> {
   const child = idleProcess ?? startBundler(await graderPrograms())
   return await new Promise((resolve) => {
+    let isOverLimit = false
     const finish = (result: BundleResult): void => {
       clearTimeout(timer)
       signal.removeEventListener('abort', onAbort)
-      child.off('message', onMessage).off('error', onError).off('exit', onExit)
+      child.off('message', onMessage).off('error', onError).off('close', onExit)
+      child.stderr?.off('data', onStderr)
       if ('processFailure' in result) killGroup(child)
       else onIdle(child)
       resolve(result)
     }
     const onMessage = (message: BundleMessage): void => (message === 'begun' ? onBegin?.() : finish(message))
     const onError = ({ message }: Error): void => finish({ processFailure: message })
+    const onStderr = (data: Buffer): void => {
+      isOverLimit ||= outOfMemoryPattern.test(String(data)) || data.includes('fatal error: stack overflow')
+    }
     const onExit = (code: number | null, exitSignal: string | null): void =>
-      finish({ processFailure: `the process exited with ${exitSignal ?? `code ${String(code)}`}` })
+      finish({ processFailure: `the process exited with ${exitSignal ?? `code ${String(code)}`}`, isOverLimit })
     const onAbort = (): void => finish({ processFailure: 'it was canceled' })
-    const timer = setTimeout(() => {
-      const wasBusy = groupCpuTimeMs(child) < timeoutMs / 2
-      finish({ processFailure: `it timed out after ${timeoutMs / 1000} s`, ...(wasBusy && { wasBusy }) })
-    }, timeoutMs)
+    const timer = setTimeout(() => finish({ processFailure: `it timed out after ${timeoutMs / 1000} s` }), timeoutMs)
     signal.addEventListener('abort', onAbort)
-    child.on('message', onMessage).on('error', onError).on('exit', onExit)
+    child.on('message', onMessage).on('error', onError).on('close', onExit)
+    child.stderr?.on('data', onStderr)
     if (signal.aborted) return onAbort()
     const request: BundleRequest = { folder: resolvePath(dir), file, isCounted }
     child.send(request, (error) => {

@@ -87,6 +87,8 @@ interface LoadedSubmission {
 
 let loaded: LoadedSubmission | undefined
 
+let hasSandboxExited = false
+
 /** Labels the console output of the task that's being graded. */
 let recorder: TaskRecorder | undefined
 
@@ -97,7 +99,10 @@ parentPort!.on('message', (request: GraderRequest) => void handleRequest(request
 
 async function handleRequest(request: GraderRequest): Promise<void> {
   try {
-    postToParent(await execute(request))
+    const response = await execute(request)
+    // A lab's checks may have caught the error, and blamed it on the code.
+    if (hasSandboxExited) throw new SubjectGone(undefined, 'in the code')
+    postToParent(response)
   } catch (error) {
     if (!(error instanceof SubjectGone)) throw error
     const run = 'withRun' in request ? publicTest?.recorder.latestRun('threw') : undefined
@@ -116,6 +121,7 @@ async function handleRequest(request: GraderRequest): Promise<void> {
 async function execute(request: GraderRequest): Promise<GraderResponse> {
   recorder = undefined
   publicTest = undefined
+  hasSandboxExited = false
   if (request.kind === 'load') return await load(request)
   if (request.kind === 'measure') return { kind: 'reference', reference: await measure(request) }
   const { contract, subject } = loaded!
@@ -156,6 +162,7 @@ async function load({
     Atomics.add(turnCounter, 0, 1)
     try {
       const response = callDirectly(line)
+      hasSandboxExited ||= response === undefined
       responseChars += response?.length ?? 0
       if (responseChars > maxResponseChars)
         throw new ChannelViolation(`the nodes sent more than ${maxResponseChars / 1e6} MB in one task`)

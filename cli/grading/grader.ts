@@ -41,10 +41,10 @@ export interface GraderOptions extends SandboxOptions {
  */
 const deadlineExtension = { msPerCall: 50, maxCalls: 60_000 }
 
-/** Hitting a time limit produces no grade, because a faster machine might pass. `grade()` doesn't retry this error. */
-class GradingTimeoutError extends ExecutionError {}
+/** A time limit or a killed sandbox produces no grade, because another machine might pass. `grade()` doesn't retry it. */
+class GradingInterrupted extends ExecutionError {}
 
-const retryAdvice = 'Grade again when the machine is under less load.'
+const retryAdvice = 'Try again when the machine has less load and more free memory.'
 
 /**
  * Grades submissions one at a time. Student code runs in sandboxes and the checks run in worker threads, so this thread
@@ -62,13 +62,13 @@ export class Grader {
 
   /**
    * Resolves with a complete report once every process that ran the submission has exited. If the grader itself fails
-   * twice or a time limit expires, it rejects instead of assigning a grade.
+   * twice, a time limit expires, or a process is killed, it rejects instead of assigning a grade.
    */
   async grade(manifest: Manifest, submission: Submission): Promise<LabReport> {
     try {
       return await this.#gradeOnce(manifest, submission)
     } catch (error) {
-      if (error instanceof GradingTimeoutError || error instanceof CompilerUnavailable) throw error
+      if (error instanceof GradingInterrupted || error instanceof CompilerUnavailable) throw error
       await this.close()
       return await this.#gradeOnce(manifest, submission)
     }
@@ -292,7 +292,7 @@ export class Grader {
 
   /**
    * Works out why a sandbox was lost. Returns undefined if the failure may be transient and the caller should retry.
-   * Throws if a time limit expired, because that must not produce a grade.
+   * Throws unless the submission is clearly the cause, because anything else must not produce a grade.
    *
    * @param operation The task ID, or the name of another request.
    */
@@ -309,7 +309,7 @@ export class Grader {
     if (!job.shouldRun(operation)) return undefined
     if (timeout === 'both') {
       const minutes = Math.round((performance.now() - job.startedAt) / 60_000)
-      throw new GradingTimeoutError(
+      throw new GradingInterrupted(
         `grading took more than ${minutes} minutes, so the machine is too busy or too slow`,
         retryAdvice,
       )
@@ -320,13 +320,11 @@ export class Grader {
       exit,
       callTimeoutMs(job.submission),
     )
-    if (isSubmissionFault) return failure
-    if (await this.#mayBeGraderFault(runner, context, operation)) return undefined
+    // Running out of memory also gets a retry, because a machine that can't start a sandbox reports the same errors.
+    if (response.why === undefined && (await this.#mayBeGraderFault(runner, context, operation))) return undefined
     // In watch mode there's no grade at stake, so it's more useful to show the timeout as a failed task.
-    // A module's own faults are always explained, so any other failure means that this machine can't run it.
-    if ((timeout !== undefined || 'module' in context.script) && job.submission.stopOnSandboxLoss !== true)
-      throw new GradingTimeoutError(failure.message, retryAdvice)
-    return failure
+    if (isSubmissionFault || (timeout !== undefined && job.submission.stopOnSandboxLoss === true)) return failure
+    throw new GradingInterrupted(failure.message, retryAdvice)
   }
 
   /**

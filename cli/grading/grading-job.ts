@@ -27,8 +27,8 @@ export interface Submission {
   /** A task to grade first because the student is waiting for it. The order doesn't affect the report. */
   readonly first?: string | undefined
   /**
-   * For watch mode. If a task's sandbox dies, for example after a timeout, that task fails and later tasks are skipped.
-   * By default, hitting a time limit produces no grade.
+   * For watch mode. If a task hits a time limit or another limit that ends its sandbox, it fails and later tasks are
+   * skipped. By default, hitting a time limit produces no grade.
    */
   readonly stopOnSandboxLoss?: boolean
   /** Called with each verdict as soon as it's available. */

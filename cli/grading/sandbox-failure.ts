@@ -11,8 +11,8 @@ export interface SandboxFailure extends Pick<TaskVerdict, 'status' | 'message'> 
   readonly isSubmissionFault: boolean
 }
 
-/** Matches the out-of-memory errors of V8, Node, and the C++ runtime. */
-const outOfMemoryPattern = /out of memory|allocation failed|bad_alloc|terminate called/i
+/** Matches the out-of-memory errors of V8, Node, Go, and the C++ runtime. A process that's killed prints none of them. */
+export const outOfMemoryPattern = /out of memory|allocation failed|invalid size error|bad_alloc|terminate called/i
 
 /**
  * @param timeout Which time limit expired, if any.
@@ -41,7 +41,10 @@ export function classifySandboxFailure(
   if (violation !== undefined) return crashed(`the sandbox was stopped because ${violation}`)
   if (outOfMemoryPattern.test(stderr)) return crashed('the code exceeded the memory limit')
   const exitReason = signal ?? `exit code ${String(code)}`
-  return { ...crashed(`the sandbox crashed (${exitReason}): ${firstLine(stderr)}`), isSubmissionFault: false }
+  return {
+    ...crashed(`the sandbox was killed or crashed (${exitReason}): ${firstLine(stderr)}`),
+    isSubmissionFault: false,
+  }
 }
 
 function firstLine(text: string): string {

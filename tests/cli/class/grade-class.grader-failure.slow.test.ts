@@ -19,12 +19,12 @@ function grade(runs: ClassRuns): Promise<RunResult> {
 
 const taskOf = (runs: ClassRuns, id: string) => JSON.parse(runs.read(`reports/${id}.json`)).labs[0]?.tasks[0]
 
-test('gives 0 points to a file that crashes the bundler, without affecting later submissions', async () => {
+test("gives 0 points to a file that overflows the bundler's stack, without affecting later submissions", async () => {
   const runs = new ClassRuns()
   writeFiles(runs.path('in'), { 'ann/hello.ts': `export const Hello = (a) => ${'- '.repeat(10_000)}a` })
   await grade(runs)
   expect([taskOf(runs, 'ann'), taskOf(runs, 'bob')]).toMatchObject([
-    { status: 'crashed', message: expect.stringContaining('bundling hello.ts exceeded the time or memory limit') },
+    { status: 'crashed', message: expect.stringContaining("can't bundle hello.ts: Not enough stack space") },
     { status: 'passed' },
   ])
 })

@@ -1,19 +1,20 @@
 /** A bundler crash only counts against the student if the bundler works for a known-good file. */
 import { getEventListeners } from 'node:events'
 import { resolve } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { ExecutionError } from '../../../cli/shared/failure.ts'
 import { Bundler } from '../../../cli/grading/bundler.ts'
 import { LabProblem } from '../../../compiler/labs/lab-file.ts'
 import { onFakeMachine, programs, type Reaction } from '../support/fake-machine.ts'
 
-const limitError = new LabProblem('bundling a.ts exceeded the time or memory limit')
+const limitError = new LabProblem('bundling a.ts exceeded the memory limit')
 
 test.each<[what: string, submission: Reaction[], control: Reaction[], result: unknown, attempts: number]>([
   ['succeeds', [], [], { code: 'the code', map: {} }, 1],
   ['reports a syntax error', [{ problem: 'a typo' }], [], new LabProblem('a typo'), 1],
   ['crashes once', ['dies'], [], { code: 'the code', map: {} }, 3],
-  ['crashes twice', ['dies', 'dies'], [], limitError, 3],
+  ['is killed twice', ['dies', 'dies'], [], expect.any(ExecutionError), 3],
+  ['runs out of memory twice', ['runs out of memory', 'runs out of memory'], [], limitError, 3],
   [
     'crashes on every file',
     ['dies'],
@@ -47,7 +48,7 @@ test('reuses the bundler process as long as it keeps responding, and replaces th
     expect(machine.started.splice(0)).toEqual(['bundler'])
     expect(machine.alive()).toEqual(['bundler'])
     expect(vi.getTimerCount()).toBe(0)
-    await expect(bundler.bundle('cem', 'c.ts')).rejects.toThrow('exceeded the time or memory limit')
+    await expect(bundler.bundle('cem', 'c.ts')).rejects.toThrow("Couldn't bundle c.ts")
     expect(machine.alive()).toEqual([])
     expect(await bundler.bundle('ann', 'a.ts')).toEqual({ code: 'the code', map: {} })
     expect(machine.started).toEqual(['bundler', 'bundler'])
@@ -67,15 +68,8 @@ test('close() stops a spare bundler process that was started during another bund
     expect(machine.alive()).toEqual([])
   }))
 
-test.runIf(process.platform === 'linux')(
-  'a bundler timeout counts against the submission only if the bundler process actually received CPU time',
-  () =>
-    onFakeMachine(async (machine) => {
-      machine.plan = { 'bundle a.ts': ['hangs', 'hangs', 'hangs', 'hangs'] }
-      // Linux reports no CPU time for a fake process, whereas other systems fall back to wall-clock time.
-      await expect(new Bundler().bundle('ann', 'a.ts')).rejects.toThrow(ExecutionError)
-      onTestFinished(() => void Object.defineProperty(process, 'platform', { value: 'linux' }))
-      Object.defineProperty(process, 'platform', { value: 'darwin' })
-      await expect(new Bundler().bundle('ann', 'a.ts')).rejects.toEqual(limitError)
-    }),
-)
+test("a bundler timeout doesn't count against the submission", () =>
+  onFakeMachine(async (machine) => {
+    machine.plan = { 'bundle a.ts': ['hangs', 'hangs'] }
+    await expect(new Bundler().bundle('ann', 'a.ts')).rejects.toThrow(ExecutionError)
+  }))

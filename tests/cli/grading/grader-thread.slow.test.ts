@@ -301,3 +301,9 @@ describe('a node that writes 1 MB to storage on each of 30 events', () => {
     expect(await gradeWrites(String)).toMatchObject({ why: 'the nodes sent more than 24 MB in one task' })
   })
 })
+
+test('reports a lost sandbox even if the checks catch the error', async () => {
+  const blamesCode: Check = (subject) => calling(1)(subject).catch(() => ({ finding: finding(11) }))
+  await load(contractOf({ blamesCode }), { sandbox: (line) => (line.startsWith('call') ? undefined : ok) })
+  expect(await gradeTask('blamesCode')).toMatchObject({ kind: 'lost', why: undefined })
+})

@@ -15,6 +15,7 @@ const folder = foldersOf(gossip.id).solution
 const tasks = ['deliver', 'spread']
 const violation = { kind: 'lost', why: 'it said too much', place: undefined } as const
 const unloadable = { kind: 'unloadable', message: 'no class' } as const
+const outOfMemory = 'runs out of memory'
 const threadError = new Error('the contract threw')
 
 async function grade(
@@ -53,8 +54,8 @@ test.each<FailureCase>([
   ],
   ['a call hangs once', { spread: ['hangs'] }, 'passed passed', 'load, deliver, spread, load empty, load, spread'],
   [
-    'a sandbox crashes twice in one task',
-    { deliver: ['dies', 'dies'] },
+    'the code runs out of memory twice in one task',
+    { deliver: [outOfMemory, outOfMemory] },
     'crashed passed',
     'load, deliver, load empty, load, deliver, load, spread',
   ],
@@ -66,7 +67,12 @@ test.each<FailureCase>([
     'passed passed',
     'load, load empty, load, deliver, spread',
   ],
-  ['a sandbox crashes twice while loading', { load: ['dies', 'dies'] }, 'crashed crashed', 'load, load empty, load'],
+  [
+    'a sandbox lacks the memory to start once',
+    { load: [outOfMemory] },
+    'passed passed',
+    'load, load empty, load, deliver, spread',
+  ],
   [
     'the file fails to reload',
     { deliver: [violation], load: ['works', unloadable] },
@@ -87,6 +93,19 @@ const twice = (requests: string): string => `${requests}, ${requests}`
 
 test.each<FailureCase>([
   ['the thread fails twice', { deliver: [threadError, threadError] }, 'the contract threw', twice('load, deliver')],
+  [
+    'a sandbox is killed twice in one task',
+    { deliver: ['dies', 'dies'] },
+    'killed',
+    'load, deliver, load empty, load, deliver',
+  ],
+  ['a sandbox is killed twice while loading', { load: ['dies', 'dies'] }, 'killed', 'load, load empty, load'],
+  [
+    'even an empty file runs out of memory',
+    { load: [outOfMemory, outOfMemory], 'load empty': [outOfMemory, outOfMemory] },
+    'memory',
+    twice('load, load empty'),
+  ],
   [
     'an empty file also crashes the sandbox',
     { deliver: ['dies', 'dies'], 'load empty': ['dies', 'dies'] },
@@ -147,6 +166,12 @@ test('in watch mode, reports a hung call as a timeout and skips the later tasks'
     expect(report.tasks[0]!.message).toContain('after 2 s')
     expect(report.seconds).toBeGreaterThanOrEqual(4)
     expect(report.seconds).toBeLessThanOrEqual(6)
+  }))
+
+test("in watch mode, a sandbox that's killed twice doesn't fail the task", () =>
+  onFakeMachine(async (machine) => {
+    machine.plan = { deliver: ['dies', 'dies'] }
+    await expect(grade(machine, { stopOnSandboxLoss: true })).rejects.toThrow('killed')
   }))
 
 test.each(['bundle gossip.ts', 'load', 'load empty', 'deliver', 'question'])(

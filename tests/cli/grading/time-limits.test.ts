@@ -79,12 +79,12 @@ describe('bundleOnce', () => {
     })
     expect(await answering).toEqual([problem, 1])
     for (const [act, processFailure] of [
-      [(child: EventEmitter) => child.emit('exit', 7, null), 'the process exited with code 7'],
-      [(child: EventEmitter) => child.emit('exit', null, 'SIGKILL'), 'the process exited with SIGKILL'],
+      [(child: EventEmitter) => child.emit('close', 7, null), 'the process exited with code 7'],
+      [(child: EventEmitter) => child.emit('close', null, 'SIGKILL'), 'the process exited with SIGKILL'],
       [(child: EventEmitter) => child.emit('error', new Error('no memory')), 'no memory'],
       [(_: EventEmitter, fail: (error: Error) => void) => fail(new Error('channel closed')), 'channel closed'],
     ] as const)
-      expect(await bundle(act)).toEqual([{ processFailure }, 0])
+      expect(await bundle(act)).toMatchObject([{ processFailure }, 0])
   })
 
   test("bundling gives up when it's canceled or after one minute", async () => {

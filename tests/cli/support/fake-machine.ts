@@ -22,6 +22,8 @@ export type Reaction =
   | 'works'
   /** The process exits without responding. */
   | 'dies'
+  /** The process reports that it's out of memory, and exits. */
+  | 'runs out of memory'
   /** The student's code doesn't respond, and the clock advances. */
   | 'hangs'
   /** The grader thread itself doesn't finish, and the clock advances. */
@@ -74,6 +76,11 @@ export async function onFakeMachine(body: (machine: Machine) => Promise<void>): 
     return reaction
   }
 
+  function runOutOfMemory(child: EventEmitter & { readonly stderr?: PassThrough | undefined }): void {
+    child.stderr!.emit('data', Buffer.from('FATAL ERROR: out of memory'))
+    child.emit('close', 1, null)
+  }
+
   function end(pid: number): true {
     const found = processes.get(pid)
     processes.delete(pid)
@@ -90,7 +97,8 @@ export async function onFakeMachine(body: (machine: Machine) => Promise<void>): 
         const reaction = reactionTo(`bundle ${basename(request.file)}`, request)
         child.emit('message', 'begun')
         if (reaction === 'works') child.emit('message', { script: { code: machine.code, map: {} } })
-        else if (reaction === 'dies') child.emit('exit', 1, null)
+        else if (reaction === 'dies') child.emit('close', 1, null)
+        else if (reaction === 'runs out of memory') runOutOfMemory(child)
         else if (reaction === 'hangs') vi.runAllTimers()
         else if (reaction !== 'waits') child.emit('message', reaction)
       })
@@ -136,7 +144,10 @@ export async function onFakeMachine(body: (machine: Machine) => Promise<void>): 
       } else if (typeof reaction === 'object') this.emit('message', reaction)
       else if (reaction === 'works') this.emit('message', responseTo(request))
       else if (reaction === 'dies') reportSandboxLost()
-      else {
+      else if (reaction === 'runs out of memory') {
+        runOutOfMemory([...processes.values()].findLast(({ kind }) => kind === 'sandbox')!.child)
+        reportSandboxLost()
+      } else {
         if (reaction !== 'judge hangs') {
           this.#turnCounter[0]!++
           void this.#loaded!.sandbox.exited.then(() => {
