@@ -6,6 +6,7 @@ import type { LabQuestions, QuestionRequest } from '../../course/labs/exam/write
 import type { PredictionValues } from '../../course/labs/guesses.ts'
 import type { Prediction } from '../../course/labs/guesses.ts'
 import type { QuizQuestion } from '../../course/labs/quiz.ts'
+import type { HiddenFacts } from './hidden-failure.ts'
 import type { TaskVerdict } from './report.ts'
 import type { Connection } from './sandbox/connection.ts'
 import type { EndlessLoop } from './sandbox/remote-subject.ts'
@@ -45,7 +46,7 @@ export type GraderResponse =
   | { readonly kind: 'loaded' }
   /** The submission threw an error while loading. */
   | { readonly kind: 'unloadable'; readonly message: string }
-  | { readonly kind: 'verdict'; readonly verdict: TaskVerdict; readonly run?: FailingRun }
+  | { readonly kind: 'verdict'; readonly verdict: ThreadVerdict; readonly run?: FailingRun }
   | { readonly kind: 'questions'; readonly questions: readonly QuizQuestion[] }
   | { readonly kind: 'predictions'; readonly outcomes: PredictionValues }
   | { readonly kind: 'exam'; readonly exam: LabQuestions }
@@ -55,12 +56,17 @@ export type GraderResponse =
       readonly kind: 'lost'
       readonly why: string | undefined
       readonly place: string | undefined
+      /** Whether a hidden test was running. If so, no other field says anything about that test. */
+      readonly isHidden?: boolean
       readonly isInfiniteLoop?: boolean
       readonly position?: EndlessLoop['position']
-      /** The function call that was running, unless it belongs to a hidden test. */
+      /** The function call that was running. */
       readonly call?: string | undefined
       readonly run?: FailingRun
     }
+
+/** A hidden test's failure has only the facts from which the main thread writes its message. */
+export type ThreadVerdict = TaskVerdict & { readonly hidden?: HiddenFacts }
 
 /** Untrusted console output, which is sent before the response. */
 export interface OutputMessage {

@@ -37,6 +37,7 @@ import type {
   OutputMessage,
   ProgressMessage,
   ReferenceResult,
+  ThreadVerdict,
 } from './grader-messages.ts'
 import { foldersOf } from './lab/lab-folders.ts'
 import { findManifest } from './lab/manifest.ts'
@@ -88,6 +89,7 @@ interface LoadedSubmission {
 let loaded: LoadedSubmission | undefined
 
 let hasSandboxExited = false
+let isInHiddenTest = false
 
 /** Labels the console output of the task that's being graded. */
 let recorder: TaskRecorder | undefined
@@ -104,6 +106,7 @@ async function handleRequest(request: GraderRequest): Promise<void> {
     if (hasSandboxExited) throw new SubjectGone(undefined, 'in the code')
     postToParent(response)
   } catch (error) {
+    if (isInHiddenTest) return postToParent(toHiddenLoss(error))
     if (!(error instanceof SubjectGone)) throw error
     const run = 'withRun' in request ? publicTest?.recorder.latestRun('threw') : undefined
     postToParent({
@@ -112,16 +115,25 @@ async function handleRequest(request: GraderRequest): Promise<void> {
       place: error.place,
       isInfiniteLoop: error instanceof EndlessLoop,
       position: error instanceof EndlessLoop ? error.position : undefined,
-      call: recorder === publicTest?.recorder ? recorder?.latestCall : undefined,
+      call: recorder?.latestCall,
       ...(run && { run }),
     })
   }
+}
+
+/** The error's message and location can depend on the test's inputs, so neither may reach a report. */
+function toHiddenLoss(error: unknown): GraderResponse {
+  if (!(error instanceof SubjectGone))
+    throw new Error("the lab's checks threw an error in a hidden test", { cause: error })
+  const why = error.offence && 'it exceeded a limit'
+  return { kind: 'lost', why, place: 'in a hidden test', isHidden: true, isInfiniteLoop: error instanceof EndlessLoop }
 }
 
 async function execute(request: GraderRequest): Promise<GraderResponse> {
   recorder = undefined
   publicTest = undefined
   hasSandboxExited = false
+  isInHiddenTest = false
   if (request.kind === 'load') return await load(request)
   if (request.kind === 'measure') return { kind: 'reference', reference: await measure(request) }
   const { contract, subject } = loaded!
@@ -250,16 +262,19 @@ async function importSolution(lab: string): Promise<Readonly<Record<string, unkn
 async function gradeTask(
   { contract, draws, subject }: LoadedSubmission,
   { task: id, sources, replay }: Extract<GraderRequest, { readonly kind: 'judge' }>,
-): Promise<TaskVerdict> {
+): Promise<ThreadVerdict> {
+  const publicProperties = new Set<string>()
   let verdict: TaskVerdict = { task: id, status: 'missing', message: `the lab has no checks for task ${id}` }
   for (const draw of draws) {
     resetUsage()
+    isInHiddenTest = draw.isHidden
     const task = findTask(contract, draw, id, replay)
     if (task === undefined) return verdict
     let hasFailed = false
     const startRun: SubjectFactory = (options) => {
       // The runs that only explain a failure don't count against the task's limits.
       if (hasFailed) resetUsage()
+      if (!draw.isHidden) for (const title of options?.properties ?? []) publicProperties.add(title)
       return subject(options)
     }
     // Students read the console output, and code that logs its arguments would show them a hidden test's inputs.
@@ -275,17 +290,26 @@ async function gradeTask(
           }
         : handleCheckError(error, task, contract.lab),
     )
+    if (draw.isHidden) {
+      // Only report metrics from the public tests, because those are comparable between students.
+      if (result.status === 'passed') return verdict
+      const { rule, property } = 'finding' in result ? result.finding : { rule: 'output/unreadable', property: '' }
+      const hidden = {
+        rule,
+        property,
+        publicProperties: [...publicProperties],
+        hasFuzzer: contract.fuzzer !== undefined,
+      }
+      return { task: id, status: result.status, hidden }
+    }
     if ('message' in result) return result
     if (result.status !== 'passed') {
       hasFailed = true
-      if (!draw.isHidden) publicTest = { recorder, finding: result.finding }
-      const finding = draw.isHidden
-        ? result.finding
-        : await recorder.annotate(await recorder.noteSharedState(result.finding), sources)
-      return toFailedVerdict({ ...result, finding }, contract.lab, draw.isHidden)
+      publicTest = { recorder, finding: result.finding }
+      const finding = await recorder.annotate(await recorder.noteSharedState(result.finding), sources)
+      return toFailedVerdict({ ...result, finding }, contract.lab)
     }
-    // Only report metrics from the public tests, because those are comparable between students.
-    if (!draw.isHidden) verdict = result
+    verdict = result
   }
   return verdict
 }
@@ -346,12 +370,10 @@ async function handleCheckError(
 function toFailedVerdict(
   { task, status, finding, search }: Exclude<Verdict, { readonly status: 'passed' }>,
   lab: string,
-  isHidden: boolean,
 ): TaskVerdict {
-  const explanation = toExplanation(finding, { lab, isHidden, task })
+  const explanation = toExplanation(finding, { lab, task })
   const message = formatExplanation(explanation)
   const details = { rule: finding.rule, errorName: finding.errorName, thrown: finding.thrown, explanation }
-  if (isHidden) return { task, status, message, details, isHidden }
   const { spec, diagram } = finding
   return {
     task,

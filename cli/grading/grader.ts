@@ -15,6 +15,7 @@ import packageJson from '../package.json' with { type: 'json' }
 import { Bundler } from './bundler.ts'
 import type { GraderRequest, GraderResponse, ReferenceResult } from './grader-messages.ts'
 import { GradingJob, describeMissingFile, expectedFile, type Submission } from './grading-job.ts'
+import { hiddenFailure } from './hidden-failure.ts'
 import type { Key } from './key.ts'
 import { TaskRunner, type RequestResult, type TimeBudget } from './task-runner.ts'
 import { cpuLimitPerCallMs } from './time-limits.ts'
@@ -204,9 +205,17 @@ export class Grader {
       )
       if ('run' in result.response && result.response.run !== undefined) onRun?.(task, result.response.run)
       job.sandboxCallCount += result.sandboxCallCount
-      if (result.response.kind === 'verdict') return withSemicolonHint(result.response.verdict, job.folder)
+      if (result.response.kind === 'verdict') {
+        const { hidden, ...verdict } = result.response.verdict
+        if (hidden === undefined) return withSemicolonHint(verdict, job.folder)
+        return { ...verdict, ...hiddenFailure(job.manifest.id, task, verdict.status, hidden) }
+      }
       const failure = await this.#diagnoseFailure(runner, context, result, task)
       if (failure === undefined) continue
+      if (result.response.kind === 'lost' && result.response.isHidden === true) {
+        const rule = failure.status === 'timed-out' ? 'code/timeout' : 'code/resource-limit'
+        return hiddenFailure(job.manifest.id, task, failure.status, { rule })
+      }
       const isSlowLoop = diagrams && result.timeout === 'sandbox' && !('module' in context.script)
       const loss = isSlowLoop ? await this.#findSlowLoop(runner, context, task) : result.response
       job.recordSandboxLoss(task)

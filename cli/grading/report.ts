@@ -122,7 +122,7 @@ export function passedTasks({ tasks }: Pick<LabReport, 'tasks'>): string[] {
  * lacks (such as Node's `Buffer`), or no task ran to its end.
  */
 export function whyNotRun({ tasks }: Pick<LabReport, 'tasks'>): string | undefined {
-  const hasRun = tasks.some(({ status }) => status === 'passed' || status === 'failed')
+  const hasRun = tasks.some(({ status, isHidden }) => status === 'passed' || status === 'failed' || isHidden === true)
   const task = hasRun ? tasks.find(needsMissingName) : tasks[0]
   return task && describeFailure(task)
 }

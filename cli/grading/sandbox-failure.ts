@@ -24,6 +24,7 @@ export function classifySandboxFailure(
     why: violation,
     place: location = 'in the code',
     isInfiniteLoop = false,
+    isHidden = false,
   }: Extract<GraderResponse, { readonly kind: 'lost' }>,
   { code, signal, stderr }: SandboxExit,
   callLimitMs: number,
@@ -40,9 +41,10 @@ export function classifySandboxFailure(
   const crashed = (message: string): SandboxFailure => ({ isSubmissionFault: true, status: 'crashed', message })
   if (violation !== undefined) return crashed(`the sandbox was stopped because ${violation}`)
   if (outOfMemoryPattern.test(stderr)) return crashed('the code exceeded the memory limit')
+  const detail = isHidden ? 'a hidden test was running' : firstLine(stderr)
   const exitReason = signal ?? `exit code ${String(code)}`
   return {
-    ...crashed(`the sandbox was killed or crashed (${exitReason}): ${firstLine(stderr)}`),
+    ...crashed(`the sandbox was killed or crashed (${exitReason}): ${detail}`),
     isSubmissionFault: false,
   }
 }

@@ -37,7 +37,7 @@ export async function judgeCalls(
   spec: RunSpec,
   subject: SubjectFactory,
 ): Promise<Outcome> {
-  const code = await subject()
+  const code = await subject({ properties: [property] })
   const results: Data[] = []
   for (const { name, args, returns, problemIn, expected, bits } of calls) {
     const reply = code.call(name, args)

@@ -23,6 +23,8 @@ export interface SubjectOptions {
    * grader.
    */
   readonly together?: boolean
+  /** The titles of the properties that the run checks. A hidden test's failure can only show one that a public test lists. */
+  readonly properties?: readonly string[]
 }
 
 /**

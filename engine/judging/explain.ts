@@ -68,17 +68,16 @@ export type Explanation = { readonly [Label in (typeof labels)[number]]?: string
 /**
  * Formats a finding as plain text for a terminal or a report.
  *
- * @param isHidden Omits the seed, network, and link, so that students can't reproduce a hidden test.
  * @param task The failing task. If the link is too long, we print `lab/task` instead, which `peerlab run` also accepts.
  */
-export function explain(finding: Finding, lab: string, isHidden = false, task?: string): string {
-  return formatExplanation(toExplanation(finding, { lab, isHidden, task }))
+export function explain(finding: Finding, lab: string, task?: string): string {
+  return formatExplanation(toExplanation(finding, { lab, task }))
 }
 
 /** Returns the fields that {@link explain} prints. */
 export function toExplanation(
   finding: Finding,
-  { lab, isHidden, task }: { readonly lab: string; readonly isHidden?: boolean; readonly task?: string | undefined },
+  { lab, task }: { readonly lab: string; readonly task?: string | undefined },
 ): Explanation {
   const { cause, why, spec, call, isChoice, isFullSize, logs } = finding
   const facts = {
@@ -88,16 +87,12 @@ export function toExplanation(
     happened: onOneLine(finding.happened),
     cause: cause && onOneLine(cause),
     why: formatChain(why).map(onOneLine).join('\n') || undefined,
-  }
-  if (isHidden) return { ...facts, network: 'hidden test case (the public tests pass)' }
-  const aids = {
     console: logs && formatExcerpt(logs).map(onOneLine).join('\n'),
     debug: task === undefined || finding.kind === 'missing' ? undefined : debugCommand(lab, task),
   }
-  if (call !== undefined) return { ...facts, ...aids, call: onOneLine(call) }
+  if (call !== undefined) return { ...facts, call: onOneLine(call) }
   return {
     ...facts,
-    ...aids,
     seed: String(spec.seed),
     network: onOneLine(describeNetwork(finding)) + (isChoice || isFullSize ? '' : ' (smallest failing run found)'),
     dashboard: isFullSize && isIncident(findScenario(spec.scenario)) ? dashboardCommand(lab, spec) : undefined,

@@ -23,7 +23,7 @@ const maxShrinkEvents = 15_000
 /** Runs soak tests in order, and explains and shrinks the first failure. */
 export async function judgeSoaks<E extends Evidence>(soaks: readonly Soak<E>[], harness: Harness<E>): Promise<Outcome> {
   for (const soak of soaks) {
-    const subject = await harness.subject()
+    const subject = await harness.subject({ properties: soak.properties.map(({ title }) => title) })
     const meter = soak.growth && new GrowthMeter(subject, soak)
     const { finding, evidence } = runPhases(soak, soak.phases, meter ?? subject, harness)
     if (finding !== undefined) return { finding: await explainFailure(finding, soak, harness) }

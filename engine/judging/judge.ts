@@ -76,7 +76,8 @@ export async function judgeCases<E extends Evidence>(
 ): Promise<Outcome> {
   const measured: Measurement[] = []
   for (const { spec, properties, together = false, isFullSize } of cases) {
-    const subject: SubjectFactory = () => baseHarness.subject({ together })
+    const options = { together, properties: properties.map(({ title }) => title) }
+    const subject: SubjectFactory = () => baseHarness.subject(options)
     const harness = { ...baseHarness, subject }
     const evidence = await interpretRun(spec, harness, subject)
     const finding = await firstLastingFinding(evidence, properties, harness)

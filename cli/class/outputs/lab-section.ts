@@ -48,7 +48,7 @@ function failureOnce(task: TaskReport, tasks: readonly TaskReport[]): Markup {
   return first === task ? failure(task) : collapsed(`Fails the same check as “${first.title}”`, failure(task))
 }
 
-function failure({ diagram, details, message = '', isHidden }: TaskReport): Markup {
+function failure({ diagram, details, message = '' }: TaskReport): Markup {
   const fullMessage = collapsed('Full message', preformatted(message))
   if (diagram !== undefined) {
     const { code } = diagram
@@ -59,7 +59,7 @@ function failure({ diagram, details, message = '', isHidden }: TaskReport): Mark
   const { expected = '', happened = '' } = details.explanation
   return html`<div class="failure">
     <dl>
-      <dt class="soft">Expected${isHidden ? ' in a hidden test' : ''}</dt>
+      <dt class="soft">Expected</dt>
       <dd>${truncateText(expected, maxMessageLength)}</dd>
       <dt class="soft">What happened</dt>
       <dd>${truncateText(happened, maxMessageLength)}</dd>

@@ -118,9 +118,7 @@ export function describeIsolation({ inForce, missing, doesNotHold }: Isolation):
 function toTest(lab: string, task: TaskReport, number: number, name: string, length: number): Test {
   const { id, status, score, max, isHidden = false, seconds } = task
   const details = task.message === undefined ? '' : `\n${task.message}`
-  const hiddenNote = isHidden ? '\nThis failure occurred in a hidden test.' : ''
-  const message =
-    status === 'passed' ? '' : truncateText(safeText(`${statusLabels[status]}${details}${hiddenNote}`), length)
+  const message = status === 'passed' ? '' : truncateText(safeText(`${statusLabels[status]}${details}`), length)
   return { name, lab, id, number, status, score, max, message, isHidden, seconds }
 }
 

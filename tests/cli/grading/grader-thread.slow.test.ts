@@ -125,7 +125,7 @@ describe('with a key for hidden tests', () => {
     expect(response).toMatchObject({ verdict: { task: 'good', status: 'passed', measured: measured(11) } })
     const { seconds } = (response as Extract<GraderResponse, { kind: 'verdict' }>).verdict
     expect(seconds! >= 0 && seconds! <= (performance.now() - startedAt) / 1000).toBe(true)
-    expect(await gradeTask('hidden')).toMatchObject({ verdict: { status: 'failed', isHidden: true } })
+    expect(await gradeTask('hidden')).toMatchObject({ verdict: { status: 'failed', hidden: {} } })
     await load(contract)
     expect(await gradeTask('hidden')).toMatchObject({ verdict: { status: 'passed' } })
     expect(await gradeTask('other')).toMatchObject({ verdict: { task: 'other', status: 'missing' } })
@@ -142,6 +142,21 @@ describe('with a key for hidden tests', () => {
     printed.length = 0
     await gradeTask('logs')
     expect(printed).toEqual(['known\n'])
+  })
+
+  test("withholds the error's message if the checks throw in a hidden test", async () => {
+    const throws: Check = async (_, { isHidden }) => (isHidden ? Promise.reject(new Error('secret')) : {})
+    await load(contractOf({ throws }), { key })
+    await expect(gradeTask('throws')).rejects.toThrow(/^the lab's checks threw an error in a hidden test$/)
+  })
+
+  test('lists the properties of the public tests only', async () => {
+    const lists: Check = async (subject, { isHidden }) => {
+      await subject({ properties: [isHidden ? 'secret' : 'known'] })
+      return isHidden ? { finding: finding(1) } : {}
+    }
+    await load(contractOf({ lists }), { key })
+    expect(await gradeTask('lists')).toMatchObject({ verdict: { hidden: { publicProperties: ['known'] } } })
   })
 
   test('reveals the seed and replay link only for a public test failure', async () => {

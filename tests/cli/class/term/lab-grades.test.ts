@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import { graderDigest } from '../../../../cli/class/submission-grader.ts'
 import { countedLabSubmissions, reportFinder } from '../../../../cli/class/term/lab-grades.ts'
+import { hiddenFailure } from '../../../../cli/grading/hidden-failure.ts'
 import { studentOf, settingsOf } from '../../support/class-data.ts'
 import { discovery, due, gossip, gradeTerm, labAssignment, partitions, work } from '../../support/term-data.ts'
 
@@ -94,5 +95,36 @@ it.each([
   ['this grader with a key', { grader: graderDigest(), key: '1234abcd' }, 'logged'],
 ])('shows console output only if it cannot be from a hidden test, for a result of %s', (_, gradedWith, output) => {
   const term = { labSubmissions: [work('ann', gossip)], settings: settingsOf({ gradedWith }) }
-  expect(reportFinder(term, { result: () => ({ output: 'logged' }) })('ann', gossip)).toEqual({ output })
+  expect(reportFinder(term, { result: () => ({ output: 'logged', tasks: [] }) })('ann', gossip)).toMatchObject({
+    output,
+  })
+})
+
+describe("an earlier grader's result with a key", () => {
+  function show(stored: object): string {
+    const settings = settingsOf({ gradedWith: { grader: 'earlier', key: '1234abcd' } })
+    const result = () => ({ lab: gossip, output: '', tasks: [], ...stored })
+    return JSON.stringify(reportFinder({ labSubmissions: [work('ann', gossip)], settings }, { result })('ann', gossip))
+  }
+  const failure = { id: 'deliver', status: 'failed', message: 'happened  port 37739' }
+  const details = { rule: 'gossip/no-echo', explanation: { happened: 'port 37739' } }
+
+  it.each([
+    ['a hidden failure', { tasks: [{ ...failure, isHidden: true, details }] }],
+    ['an infinite loop', { tasks: [{ ...failure, status: 'timed-out' }] }],
+    ['an error in the checks', { tasks: [failure] }],
+    ['a challenge', { challenge: { medal: 'none', message: failure.message, notRun: failure.message } }],
+  ])('withholds the values in %s', (_, stored) => expect(show(stored)).not.toContain('37739'))
+
+  it('names the rule of a hidden failure', () =>
+    expect(show({ tasks: [{ ...failure, isHidden: true, details }] })).toContain('gossip/no-echo'))
+
+  it.each([
+    ['a public failure', { ...failure, seed: 11 }],
+    ['a load error', { ...failure, status: 'crashed' }],
+    [
+      'a hidden failure that has no values',
+      { ...failure, ...hiddenFailure(gossip, 'deliver', 'failed', { rule: 'a/b' }) },
+    ],
+  ])('keeps the message of %s', (_, task) => expect(show({ tasks: [task] })).toContain(JSON.stringify(task.message)))
 })
