@@ -2,7 +2,7 @@ import { accessSync, constants, existsSync, realpathSync, rmSync, statSync, writ
 import { dirname, extname, join, parse, resolve } from 'node:path'
 import { ExecutionError, UsageError } from './failure.ts'
 import { quoteArgument } from './format.ts'
-import { temporaryPathFor, writeAtomically } from '../../shared/write-atomically.ts'
+import { temporaryPathFor, writeAtomically, type WriteOptions } from '../../shared/write-atomically.ts'
 import { explainSystemError } from './system-failure.ts'
 import { protectUserFiles } from './protect-files.ts'
 
@@ -78,12 +78,12 @@ export class OutputFile {
   }
 
   /** Writes the file. On failure, this throws and leaves any existing content unchanged. */
-  write(data: Uint8Array | string): void {
+  write(data: Uint8Array | string, options?: WriteOptions): void {
     const stats = statSync(this.path, { throwIfNoEntry: false })
     try {
       // Write to a device or pipe directly, because a rename would replace it with a regular file.
       if (stats?.isFile() === false) writeFileSync(this.path, data)
-      else writeAtomically(this.#target(), data)
+      else writeAtomically(this.#target(), data, options)
     } catch (error) {
       throw this.#writeError(error)
     }

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { classHistoryFile } from '../../labs/workspace/update-workspace.ts'
+import { findStudentRepository } from '../../labs/workspace/update-workspace.ts'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
@@ -58,10 +58,10 @@ function describeResults(results: string, directory: string): Draft {
 }
 
 function rejectStudentRepository(directory: string): void {
-  for (let ancestor = directory; ancestor !== dirname(ancestor); ancestor = dirname(ancestor)) {
-    if (!existsSync(join(ancestor, classHistoryFile))) continue
+  const repository = findStudentRepository(directory)
+  if (repository !== undefined) {
     throw new UsageError(
-      `${ancestor} is the student repository, where students could read the roster and the grades.`,
+      `${repository} is the student repository, where students could read the roster and the grades.`,
       'Choose a directory outside it, as in: npx peerlab class init ~/p2p-class',
     )
   }

@@ -7,6 +7,7 @@ import { maxPoints, type Manifest } from '../../grading/lab/manifest.ts'
 import { atRevision, parseRevision } from '../../grading/lab/revisions.ts'
 import { languageNames, languagesOf, type CompiledLanguage } from '../../grading/languages/index.ts'
 import { parseLanguage } from '../../labs/languages/lab-language.ts'
+import { findStudentRepository } from '../../labs/workspace/update-workspace.ts'
 import { OutputFile } from '../../shared/output-file.ts'
 import { prepareHandout } from '../handout/handout.ts'
 import { classroom50Files } from './classroom50.ts'
@@ -41,8 +42,8 @@ export function exportGradescope(context: Context, request: ExportGraderRequest)
   const file = new OutputFile(out ?? `gradescope-${manifest.id}.zip`, outOption)
   file.check([key])
   // Students can't read a Gradescope autograder, and its failure reports are shorter if it has the solution.
-  const files = gradescopeFiles(withChecks(manifest, true), keyBytes(key))
-  file.write(createZip(files))
+  const files = gradescopeFiles(withChecks(manifest, true), keyBytes(key, file.path))
+  file.write(createZip(files), key === undefined ? {} : { mode: 0o600 })
   printSummary(context, manifest, file.path, files, [
     'In Gradescope, upload it under Configure Autograder > Zip file upload.',
     `Give the assignment's autograder ${formatCount(maxPoints(manifest), 'points')}, because it reports each score out of that many.`,
@@ -85,7 +86,7 @@ export function exportPrairielearn(context: Context, request: ExportGraderReques
       'Use a name such as --image example/peerlab-gossip:1.',
     )
   }
-  const files = prairielearnFiles(withChecks(manifest, allowSolutions), keyBytes(key), name)
+  const files = prairielearnFiles(withChecks(manifest, allowSolutions), keyBytes(key, folder.path), name)
   folder.write(files)
   printSummary(context, manifest, folder.path, files, [
     `Build the image with: docker build --platform linux/amd64 --tag ${name} ${quoteArgument(`${folder.path}/image`)}`,
@@ -118,8 +119,14 @@ function withChecks(manifest: GraderLab, includesSolutions = false): GraderLab {
   return { ...manifest, bundledChecks: checks.get(manifest.id) }
 }
 
-function keyBytes(file: string | undefined): Uint8Array | undefined {
-  return file === undefined ? undefined : readKey(file).bytes
+/** Reads the key for an export to `target`, unless students could read it there. */
+function keyBytes(file: string | undefined, target: string): Uint8Array | undefined {
+  if (file === undefined) return undefined
+  if (findStudentRepository(target) === undefined) return readKey(file).bytes
+  throw new UsageError(
+    `${target} would put the key inside the student repository, where students could read it.`,
+    'Choose a path outside the repository with --out.',
+  )
 }
 
 function missingKeyLines(key: string | undefined): string[] {

@@ -9,7 +9,7 @@ export function gradescopeFiles(lab: GraderLab, key: Uint8Array | undefined): Pa
   const files = graderFiles(lab, 'peerlab')
   files.set('setup.sh', textFile(setup(lab), true))
   files.set('run_autograder', textFile(runAutograder(lab, key !== undefined), true))
-  if (key !== undefined) files.set('key', { data: key, isExecutable: false })
+  if (key !== undefined) files.set('key', { data: key, isExecutable: false, isPrivate: true })
   return files
 }
 

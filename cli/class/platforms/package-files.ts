@@ -17,6 +17,8 @@ import { toolchainsFile, toolchainsScript } from './toolchains-script.ts'
 export interface PackageFile {
   readonly data: Uint8Array
   readonly isExecutable: boolean
+  /** Whether only the file's owner may read it. */
+  readonly isPrivate?: boolean
 }
 
 export type PackageFiles = Map<string, PackageFile>

@@ -26,7 +26,7 @@ export function prairielearnFiles(lab: GraderLab, key: Uint8Array | undefined, i
   }
   files.set('question/info.json', textFile(`${JSON.stringify(questionInfo(lab, key !== undefined, image), null, 2)}\n`))
   files.set('question/question.html', textFile(questionHtml(lab)))
-  if (key !== undefined) files.set('question/tests/key', { data: key, isExecutable: false })
+  if (key !== undefined) files.set('question/tests/key', { data: key, isExecutable: false, isPrivate: true })
   return files
 }
 

@@ -6,18 +6,23 @@ import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { replaceEmptyDirectory } from '../../../shared/replace-path.ts'
 import { explainSystemError } from '../../shared/system-failure.ts'
-import type { PackageFiles } from './package-files.ts'
+import type { PackageFile, PackageFiles } from './package-files.ts'
 
 /** A fixed date makes archives reproducible. This is the earliest date that ZIP supports, and ZIP stores local time. */
 const zipEpoch = new Date(1980, 0, 1)
 
-/** Creates a ZIP archive that preserves the executable bit. */
+function modeOf({ isExecutable, isPrivate = false }: PackageFile): number {
+  if (isPrivate) return 0o600
+  return isExecutable ? 0o755 : 0o644
+}
+
+/** Creates a ZIP archive that preserves the files' permissions. */
 export function createZip(files: PackageFiles): Uint8Array {
   const entries: Zippable = {}
-  for (const [path, { data, isExecutable }] of files) {
-    const mode = isExecutable ? 0o100755 : 0o100644
+  for (const [path, file] of files) {
+    const mode = 0o100000 | modeOf(file)
     // OS 3 is Unix, which stores the file mode in the upper 16 bits of the external attributes.
-    entries[path] = [data, { os: 3, attrs: (mode << 16) >>> 0, mtime: zipEpoch, level: 9 }]
+    entries[path] = [file.data, { os: 3, attrs: (mode << 16) >>> 0, mtime: zipEpoch, level: 9 }]
   }
   return zipSync(entries)
 }
@@ -49,9 +54,9 @@ export class OutputFolder {
     this.#wrapErrors(() => {
       const staging = this.#createStagingDirectory()
       try {
-        for (const [path, { data, isExecutable }] of files) {
+        for (const [path, file] of files) {
           mkdirSync(dirname(join(staging, path)), { recursive: true })
-          writeFileSync(join(staging, path), data, { mode: isExecutable ? 0o755 : 0o644 })
+          writeFileSync(join(staging, path), file.data, { mode: modeOf(file) })
         }
         chmodSync(staging, 0o755) // By default, a temporary directory is accessible only to its owner.
         replaceEmptyDirectory(staging, this.path)

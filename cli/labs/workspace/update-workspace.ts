@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, realpathSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { includesMessageBoard, messageBoard } from '../../../course/labs/message-board.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
@@ -28,6 +28,13 @@ import {
 
 /** Committed to a class repository by `peerlab class new`, which is the only command that changes it. */
 export const classHistoryFile = '.peerlab-class.json'
+
+/** Returns the repository from `class new` that contains an absolute path, which may not exist yet. */
+export function findStudentRepository(path: string): string | undefined {
+  const real = existsSync(path) ? realpathSync(path) : path
+  if (existsSync(join(real, classHistoryFile))) return real
+  return real === dirname(real) ? undefined : findStudentRepository(dirname(real))
+}
 
 const historyFile = '.peerlab/files.json'
 

@@ -285,3 +285,26 @@ describe('the notice that an autograder has no hidden tests', () => {
     expect(await noticesOf(platform, '--key', 'class.key')).toEqual([])
   })
 })
+
+describe.each([
+  ['gradescope', 'out'],
+  ['prairielearn', 'out/question/tests/key'],
+])('an export for %s with a key', (platform, secret) => {
+  function exportTo(out: string): Promise<number> {
+    smallProject()
+    writeFileSync('class.key', '0123456789abcdef'.repeat(4))
+    return runCommandLine(['export', platform, 'gossip', '--key', 'class.key', '--out', out], terminal())
+  }
+
+  test.skipIf(process.platform === 'win32')('lets only its owner read the key', async () => {
+    await exportTo('out')
+    expect(statSync(secret).mode & 0o777).toBe(0o600)
+  })
+
+  test.each(['repo/labs', 'link'])('writes nothing to %s, which is in a student repository', async (dir) => {
+    mkdirSync('repo/labs', { recursive: true })
+    writeFileSync('repo/.peerlab-class.json', '{}')
+    fs.symlinkSync(join(process.cwd(), 'repo/labs'), 'link', 'junction')
+    expect([await exportTo(`${dir}/out`), readdirSync('repo/labs')]).toEqual([2, []])
+  })
+})
