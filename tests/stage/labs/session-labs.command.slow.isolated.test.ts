@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs'
+import { appendFileSync, cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, inject, onTestFinished, test } from 'vitest'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
@@ -55,4 +55,17 @@ test('`lab join` submits the lab’s files to the arena, and fails immediately i
     code: 2,
     stderr: expect.stringContaining("00-hello doesn't have an arena"),
   })
+})
+
+test('`lab join` sends only the helpers that the lab imports', async () => {
+  const played: { readonly files?: object }[] = []
+  const play = async (_lab: string, players: readonly object[]) => JSON.stringify(played.push(...players))
+  const room = await openRoom({ labs: ['10-swarm'], arena: { labs: ['10-swarm'], play } })
+  onTestFinished(() => room.close())
+  copyDirectory(join(room.folder, 'labs'), join(workspaceRoot, 'labs'))
+  const dir = join(workspaceRoot, 'labs', '10-swarm')
+  appendFileSync(join(dir, 'tit-for-tat.ts'), "\nimport './rank.mjs'\n")
+  for (const name of ['rank.mts', 'rank.mjs', 'draft.ts']) writeFileSync(join(dir, name), 'export {}')
+  await call(['lab', 'join', 'swarm', '--once', '--session', room.url])
+  expect(Object.keys(played[0]!.files!).sort()).toEqual(['rank.mts', 'tit-for-tat.ts'])
 })
