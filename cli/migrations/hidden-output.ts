@@ -27,12 +27,8 @@ export function withoutHiddenOutput(
 
 function withoutHiddenValues(lab: string, task: TaskReport): TaskReport {
   const { details, diagram: _, ...rest } = task
-  const { id, status, seed, message = '', isHidden } = task
-  if (isHidden === true) {
-    // Only `hiddenFailure` writes this field.
-    if (/^next /m.test(message)) return task
-    return { ...rest, message: hiddenFailure(lab, id, status, { rule: details?.rule }).message }
-  }
+  const { id, status, seed, isHidden } = task
+  if (isHidden === true) return { ...rest, message: hiddenFailure(lab, id, status, { rule: details?.rule }).message }
   // An infinite loop or an error in the checks wasn't marked as hidden. Other public failures have a seed.
   return seed === undefined && (status === 'failed' || status === 'timed-out') ? { ...rest, message: withheld } : task
 }

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { dayMs } from '../../../../cli/class/roster/timestamps.ts'
 import { graderDigest } from '../../../../cli/class/submission-grader.ts'
 import { countedLabSubmissions, reportFinder } from '../../../../cli/class/term/lab-grades.ts'
-import { hiddenFailure } from '../../../../cli/grading/hidden-failure.ts'
 import { studentOf, settingsOf } from '../../support/class-data.ts'
 import { discovery, due, gossip, gradeTerm, labAssignment, partitions, work } from '../../support/term-data.ts'
 
@@ -122,9 +121,5 @@ describe("an earlier grader's result with a key", () => {
   it.each([
     ['a public failure', { ...failure, seed: 11 }],
     ['a load error', { ...failure, status: 'crashed' }],
-    [
-      'a hidden failure that has no values',
-      { ...failure, ...hiddenFailure(gossip, 'deliver', 'failed', { rule: 'a/b' }) },
-    ],
   ])('keeps the message of %s', (_, task) => expect(show({ tasks: [task] })).toContain(JSON.stringify(task.message)))
 })
