@@ -68,17 +68,19 @@ export type Explanation = { readonly [Label in (typeof labels)[number]]?: string
 /**
  * Formats a finding as plain text for a terminal or a report.
  *
+ * @param isHidden Names only the broken rule, because the other fields can quote a hidden test's inputs.
  * @param task The failing task. If the link is too long, we print `lab/task` instead, which `peerlab run` also accepts.
  */
-export function explain(finding: Finding, lab: string, task?: string): string {
-  return formatExplanation(toExplanation(finding, { lab, task }))
+export function explain(finding: Finding, lab: string, isHidden = false, task?: string): string {
+  return formatExplanation(toExplanation(finding, { lab, isHidden, task }))
 }
 
 /** Returns the fields that {@link explain} prints. */
 export function toExplanation(
   finding: Finding,
-  { lab, task }: { readonly lab: string; readonly task?: string | undefined },
+  { lab, isHidden, task }: { readonly lab: string; readonly isHidden?: boolean; readonly task?: string | undefined },
 ): Explanation {
+  if (isHidden) return { happened: `a hidden test breaks the rule ${finding.rule ?? 'of this task'}` }
   const { cause, why, spec, call, isChoice, isFullSize, logs } = finding
   const facts = {
     property: onOneLine(finding.property),

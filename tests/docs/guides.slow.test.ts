@@ -56,7 +56,9 @@ async function failureOf(lab: string, name: string): Promise<string> {
   const out = new Output(Object.assign(new Writable(), { isTTY: true, columns: 80, hasColors: () => false }), false)
   const { diagram } = finding
   const drawn = [...sentenceLines(finding, out), ...explanationLines(diagram, out), '', ...figureLines(diagram, out)]
-  return stripVTControlCharacters([...drawn, explain(finding, lab, mistake.task).replaceAll(/^/gm, '  ')].join('\n'))
+  return stripVTControlCharacters(
+    [...drawn, explain(finding, lab, false, mistake.task).replaceAll(/^/gm, '  ')].join('\n'),
+  )
 }
 
 test('the failed checks in the student guide are those of known-wrong solutions', async () => {

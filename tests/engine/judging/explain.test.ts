@@ -16,15 +16,15 @@ const findingWith = (messages: number): Finding => ({
 
 test("prints the task ID instead of a replay link that's too long", () => {
   const replay = (...args: Parameters<typeof explain>): string => /^replay +(.*)$/m.exec(explain(...args))![1]!
-  expect(replay(findingWith(1), '00-hello', 'answer')).toMatch(/^npx peerlab run "peerlab:hello\?seed=11;.*"$/)
-  expect(replay(findingWith(40), '00-hello', 'answer')).toBe('npx peerlab run 00-hello/answer')
+  expect(replay(findingWith(1), '00-hello', false, 'answer')).toMatch(/^npx peerlab run "peerlab:hello\?seed=11;.*"$/)
+  expect(replay(findingWith(40), '00-hello', false, 'answer')).toBe('npx peerlab run 00-hello/answer')
   expect(replay(findingWith(40), '00-hello').length).toBeGreaterThan(2000)
 })
 
-test('a failure report truncates a long event chain and summarizes the network', () => {
+test('a failure report truncates a long event chain, summarizes the network, and withholds the details of a hidden test', () => {
   const step = (i: number) => ({ time: i + 0.04, node: i - 1, text: `step ${i}` })
   const crash = { action: 'crash', with: { node: 3 } }
-  const text = (steps: number, crashes: number): string =>
+  const text = (steps: number, crashes: number, isHidden = false): string =>
     explain(
       {
         ...findingWith(0),
@@ -35,6 +35,7 @@ test('a failure report truncates a long event chain and summarizes the network',
         },
       },
       '03-gossip',
+      isHidden,
     )
   expect(text(9, 6).split('\n').slice(2, 12)).toEqual([
     'happened  nothing at all',
@@ -50,6 +51,8 @@ test('a failure report truncates a long event chain and summarizes the network',
       '2 more until 50 ms (smallest failing run found)',
   ])
   expect(text(8, 4)).not.toContain('more')
+  // The output must not contain anything that would let a student reproduce the hidden test.
+  expect(text(0, 4, true)).toBe('happened  a hidden test breaks the rule of this task')
 })
 
 test("a failure report doesn't mention shrinking if the student chose the run, or the network if a function call failed", () => {

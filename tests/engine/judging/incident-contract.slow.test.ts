@@ -77,6 +77,7 @@ test("a failed fix names the command for its run's dashboard, unless the test is
   expect(explain(verdict.finding, 'lab')).toContain(
     `dashboard npx peerlab lab dashboard lab --mine --seed ${verdict.finding.spec.seed} --set conditions=incident`,
   )
+  expect(explain(verdict.finding, 'lab', true)).not.toContain('dashboard')
 })
 
 test('a value that barely misses its goal is not rounded to the limit', () => {

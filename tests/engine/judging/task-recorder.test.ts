@@ -64,6 +64,10 @@ test('shows the output of the smallest failing run, and marks the failing handle
   expect([reason, operation]).toMatchObject(['cause', { kind: 'deliver', node: 1, event: { kind: 'message' } }])
 })
 
+test('omits the output of a hidden test', async () => {
+  expect(explain((await fail(taskWith(answers))).finding, '00-hello', true)).not.toContain('I am')
+})
+
 test('an error report names the node and gives the location of the handler that threw', async () => {
   const { finding, reason, operation } = await fail(taskWith(answers), (_, from) => {
     throw new Error(`unknown peer ${from}`)

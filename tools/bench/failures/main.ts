@@ -54,7 +54,7 @@ async function showMistake({ id: lab, files }: Manifest, mistake: Mistake): Prom
 
 function checkFinding(finding: Finding, lab: string, { says, task }: Mistake): void {
   if (finding.rule === undefined) printProblem('no rule ID')
-  if (!says.test(explain(finding, lab, task)))
+  if (!says.test(explain(finding, lab, false, task)))
     printProblem(`${says} doesn't match\n    expected  ${finding.expected}\n    happened  ${finding.happened}`)
 }
 
