@@ -87,7 +87,9 @@ export function writeOutputs(state: ClassState, out: string, options: OutputOpti
   ]
   const outputs = { written: [...files.keys()], fileHashes: directory.hashes, ...(listsUploads && { announced }) }
   const seenNotes = lasting.flatMap(({ isQuestion, key }) => (isQuestion ? [] : key))
-  state.storeRecords({ ...stored, history: { ...history, ...outputs, letterScales, students, seenNotes } })
+  // Any open question may be hiding a grade that the new key changes.
+  const formerKey = lasting.some(({ isQuestion }) => isQuestion) ? history.formerKey : undefined
+  state.storeRecords({ ...stored, history: { ...history, ...outputs, letterScales, students, seenNotes, formerKey } })
   return {
     ...final,
     entries: [...lasting, ...describeMessages(events, out)],

@@ -72,3 +72,7 @@ export interface ClassSettings {
   /** The digest of the grading code and the ID of the key. The key is null if only the public tests ran. */
   readonly gradedWith: { readonly grader: string; readonly key: string | null }
 }
+
+export function keyIdOf({ gradedWith }: ClassSettings): string {
+  return gradedWith.key ?? 'none'
+}

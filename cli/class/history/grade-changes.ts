@@ -1,7 +1,8 @@
 import { formatNumber } from '../../shared/format.ts'
 import { isSameScore } from '../grades/points.ts'
 import type { GradeRow } from '../grades/student-grade.ts'
-import { note, type Message } from '../messages/message.ts'
+import { ask, note, type Message } from '../messages/message.ts'
+import type { StoredTerm } from '../term/assignment.ts'
 import type { PastScore, StudentHistory } from './history.ts'
 
 type Scores = Pick<StudentHistory, 'score' | 'labScores' | 'maxima'>
@@ -54,6 +55,29 @@ export function gradeChanges(
     const detail = before.score === after.score ? ofLabs : ofTotal
     return detail === '' ? [] : note('Grades that changed:', { student, details: [detail] })
   })
+}
+
+/** Asks about each lab grade that differs from the one that the student had before the key changed. */
+export function askAboutKeyChange({ settings, history }: StoredTerm, rows: readonly GradeRow[]): Message[] {
+  const { formerKey } = history
+  if (formerKey === undefined) return []
+  const topic = {
+    kind: 'key change',
+    text: 'These grades would change, because the key for the hidden tests has.',
+    fix: `To keep the earlier grades, grade again ${formerKey === 'none' ? 'without a key' : `with key ${formerKey}`}.`,
+    keep: 'To accept the new grades',
+  }
+  const previous = new Map(history.students)
+  return rows.flatMap(({ student, parts }) =>
+    parts.flatMap((part) => {
+      const { lab, score } = part
+      const before = scoreIn(previous.get(student.id), lab)
+      if (!settings.labs.includes(lab) || before.score === null || score === null || isUnchanged(before, part))
+        return []
+      const details = [`${lab}: ${formatChange(before, part)}`]
+      return ask(topic, { student, grades: [lab], details, facts: [formerKey, settings.gradedWith.key, details] })
+    }),
+  )
 }
 
 function formatChange(from: PastScore, to: PastScore): string {

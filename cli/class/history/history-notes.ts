@@ -1,5 +1,6 @@
 import { formatNames } from '../../shared/format-names.ts'
 import { formatNumber } from '../../shared/format.ts'
+import { keyIdOf } from '../grades/class-settings.ts'
 import { note, type Message } from '../messages/message.ts'
 import type { BuiltTerm, KeptWork } from '../term/build-term.ts'
 
@@ -7,6 +8,10 @@ import type { BuiltTerm, KeptWork } from '../term/build-term.ts'
 export function describeHistory(term: BuiltTerm): Message[] {
   const { settings, labSubmissions, kept, renamed, departed } = term
   const notes: Message[] = []
+  if (term.history.formerKey !== undefined) {
+    const change = `The key has changed from ${term.history.formerKey} to ${keyIdOf(settings)}, and the hidden tests with it.`
+    notes.push(note(`${change} Peerlab regrades all work, and asks before it changes a grade.`))
+  }
   const absent = kept.filter(({ reason }) => reason === 'absent')
   if (absent.length > 0)
     notes.push(note(`Keeping earlier work because this download doesn't contain it: ${listWork(absent)}.`))

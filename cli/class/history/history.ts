@@ -22,6 +22,8 @@ export interface ClassHistory {
   /** The keys of the last run's notes, which we don't print again. */
   readonly seenNotes?: readonly string[] | undefined
   readonly announced?: Announced | undefined
+  /** The ID of the key before it changed, or `none`. It stays until a run has no questions. */
+  readonly formerKey?: string | undefined
 }
 
 /** The instructor's word that a grade is right as it is. */

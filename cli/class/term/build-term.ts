@@ -1,4 +1,4 @@
-import type { ClassSettings } from '../grades/class-settings.ts'
+import { keyIdOf, type ClassSettings } from '../grades/class-settings.ts'
 import { indexSubmissions } from '../grades/ownership.ts'
 import { moveRecords, type StudentMoves } from '../history/follow-students.ts'
 import { emptyHistory } from '../history/history.ts'
@@ -32,13 +32,19 @@ export function buildTerm(declaration: Declaration): BuiltTerm {
   const isUndeclared = ({ lab }: LabSubmission): boolean => !declaredLabs.includes(lab)
   const settings = { ...declaration.settings, ...listSubmissions({ assignments }) }
   const { students, formerStudents, ...moved } = moveRecords(earlier, settings)
+  const formerKey = history.formerKey ?? keyIdOf(earlier?.settings ?? settings)
   return {
     ...moved,
     settings,
     assignments,
     uploads: [...parts.flatMap((part) => part.uploads), ...uploads.filter(isUndeclared)],
     labSubmissions: [...parts.flatMap(({ work }) => work), ...labSubmissions.filter(isUndeclared)],
-    history: { ...history, students, formerStudents },
+    history: {
+      ...history,
+      students,
+      formerStudents,
+      formerKey: formerKey === keyIdOf(settings) ? undefined : formerKey,
+    },
     kept: parts.flatMap(({ kept }) => kept),
   }
 }

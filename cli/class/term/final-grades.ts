@@ -1,6 +1,7 @@
 import { askAboutAnswers } from '../exam/doubtful-answers.ts'
 import type { ClassGrades, GradeInputs } from '../grades/compute-grades.ts'
 import type { GradeRow, LabGrade } from '../grades/student-grade.ts'
+import { askAboutKeyChange } from '../history/grade-changes.ts'
 import type { ExportedGrades } from '../history/history.ts'
 import { renameQuestions } from '../history/rename-questions.ts'
 import { listUploadRows, type UploadRow } from '../history/upload-rows.ts'
@@ -58,6 +59,7 @@ export function finalGrades(stored: StoredTerm, report: GradeInputs['report'], r
   const found = [
     ...(stored.settings.messages ?? []),
     ...renameQuestions(stored),
+    ...askAboutKeyChange(stored, full.rows),
     ...full.grades.messages,
     ...full.assignments.flatMap((each) => [...askAboutExtensions(each), ...findGroupMessages(stored, each)]),
     ...findScoredMessages(edited),
