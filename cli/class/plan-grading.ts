@@ -29,6 +29,7 @@ import { buildTerm, type BuiltTerm } from './term/build-term.ts'
 import { chooseColumns } from './term/choose-columns.ts'
 import type { DeclaredSettings, GradingDeclaration } from './term/declaration.ts'
 import { describeImports } from './term/describe-imports.ts'
+import { askForKey } from './term/hold-exams.ts'
 import { countedLabSubmissions, gradeAssignments } from './term/lab-grades.ts'
 import { spellingFor } from './spell-option.ts'
 
@@ -79,13 +80,14 @@ export async function planGrading(
   const declaration = await (file === undefined ? declareFromFlags(request, run) : declareFromFile(file, run))
 
   const { key, answers, dateOrder: order } = declaration
+  const oralExams = options.oralExams && key !== undefined
   const spell = spellingFor(declaration.settings)
   // A deadline has passed as of its own date and time, so --as-of is read in the same way.
   const dates = { zone: declaration.settings.timeZone, order, spell, isDeadline: true }
   const settings: DeclaredSettings = {
     ...declaration.settings,
     revisions,
-    oralExams: options.oralExams,
+    oralExams,
     asOf: parseDateOption('--as-of', request.asOf, dates) ?? now,
     readAt: now,
     gradedWith: { grader: graderDigest(), key: key?.id ?? null },
@@ -108,6 +110,11 @@ export async function planGrading(
     ...timeEditor.describe(),
     ...describeOldRevisions(manifests, (choice) => spell('revision', choice)),
     ...describeTests(term, manifests, key),
+    ...(options.oralExams && !oralExams
+      ? [
+          'Not making oral exam sheets, because without a key, students could compute their own answers. Add --key to get them.',
+        ]
+      : []),
   ]
   const messages = [
     ...check.messages,
@@ -115,10 +122,13 @@ export async function planGrading(
     ...declaration.messages,
     ...chosen.messages,
     ...describeImports(term),
+    // A shard makes no sheets, and doesn't have the class's.
+    ...(key === undefined && shard.count === 1 ? askForKey(term, resolve(out), answers) : []),
     ...notes.map((text) => note(text)),
   ]
   return {
     ...options,
+    oralExams,
     out: resolve(out),
     earlier,
     term: { ...term, settings: { ...term.settings, messages } },

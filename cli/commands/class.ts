@@ -64,7 +64,7 @@ function gradeCommand(context: Context): Command {
         `Without a class file, the results add up all labs without weights. A run with a new lab and deadline adds an
         assignment, and its changes to earlier labs count as resubmissions. Without a roster, each directory, ZIP file,
         or source file in the download is a student.`,
-        `Such a run also writes exam sheets on each student's last two labs to oral-exams.html, and their keys to
+        `With --key, such a run also writes exam sheets on each student's last two labs to oral-exams.html, and their keys to
         oral-answers.html, for you to grade by hand. A new lab gives the student a new sheet, whose key also lists the
         earlier answers. "peerlab class withdraw" deletes a sheet along with its work.`,
       ],

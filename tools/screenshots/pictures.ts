@@ -26,6 +26,7 @@ assignments:
   talk: { grades: talks.csv, outOf: 20, weight: 40 }
 `
 const classWithExam = `roster: roster.csv
+key: peerlab.key
 assignments:
   week-3: { labs: [03-gossip], submissions: submissions, weight: 60 }
   midterm: { exam: [03-gossip], answers: midterm.csv, weight: 40 }
@@ -142,6 +143,7 @@ export const pictures: { readonly [name: string]: TakePicture } = {
     submitGossip(dir, 's1042', undefined)
     writeFileSync(join(dir, 'roster.csv'), 'id,name\ns1042,Ann Ash\n')
     writeFileSync(join(dir, 'class.yaml'), classWithExam)
+    writeFileSync(join(dir, 'peerlab.key'), 'a key for the picture')
     execFileSync(process.execPath, [peerlab, 'class', 'grade', 'class.yaml', '--out', 'grades'], { cwd: dir })
     await page.goto(pathToFileURL(join(dir, 'grades', examPaths('midterm').sheets)).href)
     await page.addStyleTag({ content: 'body { zoom: 1.6 }' })

@@ -50,7 +50,7 @@ export function blankDraft(now = Date.now()): Draft {
 roster: roster.csv
 # On Moodle, the grading worksheet of the assignment that takes the term grade. It can be the roster too.
 # termRoster: downloads/term.csv
-# The key from "class new". Without it, only the public tests run.
+# The key from "class new". Hidden tests and exams need it.
 key: ~/peerlab.key
 # The zone of the deadlines, and of submission times that don't name one.
 timeZone: ${new Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'}
@@ -97,7 +97,7 @@ export function draftFromResults(
     header,
     `roster: ${showPath(roster.path)}`,
     gradedWith.key === null
-      ? '# key: ~/peerlab.key # Adding one regrades all the work with hidden tests.'
+      ? '# key: ~/peerlab.key # Exams need one. Adding it regrades all the work with hidden tests.'
       : `key: ${keyPath} # It must be key ${gradedWith.key}, or grades can change.`,
     `out: ${showPath(paths.results)}`,
     `timeZone: ${toYaml(timeZone)}`,

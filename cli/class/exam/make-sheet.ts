@@ -31,7 +31,7 @@ export interface SheetOptions {
   readonly examiner: Pick<Examiner, 'examine'>
   /** The exam's name. A retake under another name gets other questions. */
   readonly name: string
-  /** Without a key, students can compute their own sheets. */
+  /** Without a key, students can compute their own sheets, so a class only omits it to recover a printed one. */
   readonly key: Key | undefined
   readonly signal: AbortSignal
 }

@@ -5,6 +5,8 @@ import { formatNames } from '../../shared/format-names.ts'
 import { runAll, type GradeAllOptions } from '../grade-all.ts'
 import { note, type Message } from '../messages/message.ts'
 import { studentFileName } from '../outputs/file-names.ts'
+import type { Student } from '../roster/student.ts'
+import { printableSheets } from './exam-files.ts'
 import { Examiner } from './examiner.ts'
 import { FrozenSheets } from './frozen-sheets.ts'
 import { findAnswered } from './grade-exam.ts'
@@ -21,24 +23,38 @@ export interface ExamRequest extends ExamLocation, Pick<GradeAllOptions, 'jobs' 
 
 /**
  * Makes and freezes a sheet for each candidate who has none. A sheet that exists never changes. A student who already has
- * answers took the exam on a sheet that we don't have, so they only get one if its code shows that it's the same.
+ * answers took the exam on a sheet that we don't have, so they only get one if its code shows that it's the same. Without
+ * a key, that's the only way to get one, because students could compute a new sheet's answers.
  */
 export async function prepareExam(context: Context, request: ExamRequest): Promise<Message[]> {
-  const { candidates, answers } = request
+  const { candidates, answers, key } = request
   const store = new FrozenSheets(request)
   const students = candidates.map(({ student }) => student)
-  const frozen = store.byStudent(students)
   const codes = findAnswered(students, answers ?? [])
-  const hasSheet = (id: string): boolean => (frozen.get(id)?.parts.length ?? 0) > 0
-  // If no row has a sheet or a code, the exam was held elsewhere, and even an absent student's new sheet would be wrong.
-  if (codes.size > 0 && [...codes].every(([id, code]) => code === '' && !hasSheet(id))) return []
+  const waiting = new Set(findWaiting(request, students, codes))
   const pending = candidates.filter(
-    ({ student: { id, mightBe } }) => mightBe === undefined && !hasSheet(id) && codes.get(id) !== '',
+    ({ student }) => waiting.has(student) && (key !== undefined || codes.has(student.id)),
   )
   const notes = await makeSheets(context, { ...request, candidates: pending }, (sheet) => {
     if ((codes.get(sheet.student.id) ?? sheet.code) === sheet.code) store.add(sheet)
   })
   return answers === undefined ? [...notes, ...noteOutdatedSheets(candidates, store)] : notes
+}
+
+/**
+ * Returns the students who have no sheet, but should get one.
+ *
+ * @param codes from {@link findAnswered}
+ */
+export function findWaiting(
+  exam: ExamLocation,
+  students: readonly Student[],
+  codes: ReadonlyMap<string, string>,
+): Student[] {
+  const withSheet = new Set(printableSheets(exam, students).map(({ student }) => student.id))
+  // If no row has a sheet or a code, the exam was held elsewhere, and even an absent student's new sheet would be wrong.
+  if (codes.size > 0 && [...codes].every(([id, code]) => code === '' && !withSheet.has(id))) return []
+  return students.filter(({ id, mightBe }) => mightBe === undefined && !withSheet.has(id) && codes.get(id) !== '')
 }
 
 /** Makes a sheet for every candidate. A failure is only a note, and doesn't affect the other sheets. */

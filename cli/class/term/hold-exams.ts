@@ -5,22 +5,54 @@ import { examPaths } from '../exam/exam-paths.ts'
 import { FrozenSheets } from '../exam/frozen-sheets.ts'
 import { findAnswered, gradeExam, toScores } from '../exam/grade-exam.ts'
 import type { Candidate } from '../exam/make-sheet.ts'
-import { prepareExam } from '../exam/prepare-exam.ts'
+import { findWaiting, prepareExam } from '../exam/prepare-exam.ts'
 import type { AnswersSource } from '../exam/read-answers.ts'
 import { noteAbsences } from '../exam/release-exams.ts'
 import { findBetterSheets } from '../exam/wrong-sheets.ts'
 import type { ClassState } from '../history/state.ts'
 import { ask, note, withSubject, type Message } from '../messages/message.ts'
-import type { GradingPlan } from '../plan-grading.ts'
 import { listStudents, type Student } from '../roster/student.ts'
 import { labAssignments, scoredAssignments, type Assignment, type StoredTerm } from './assignment.ts'
+import type { GradingDeclaration } from './declaration.ts'
 import { gradeLabs } from './lab-grades.ts'
 import type { ScoredAssignment } from './scored-assignment.ts'
+
+interface ExamPlan extends Pick<GradingDeclaration, 'key' | 'answers'> {
+  readonly term: StoredTerm
+  readonly out: string
+  readonly jobs: number
+}
+
+const keyTopic = {
+  kind: 'exam key',
+  text: 'New exam sheets need a key, because without one, students could compute their own answers.',
+  fix:
+    'Add "key: ~/peerlab.key" to the class file (docs/grading.md shows how to create one). ' +
+    'A key also adds hidden tests, which can lower lab grades, so Peerlab then asks about each grade that would change.',
+}
+
+/** Asks a class that has no key for one if an exam lacks sheets. It's only a note while the exam waits for its labs. */
+export function askForKey(term: StoredTerm, out: string, answers: ExamPlan['answers']): Message[] {
+  const students = listStudents(term.settings)
+  return scoredAssignments(term).flatMap((exam) => {
+    const { kind, name, sheets, mightBe } = exam
+    if (kind !== 'exam' || mightBe !== undefined) return []
+    const location = { out, name, sheets }
+    const codes = findAnswered(students, answers.get(name) ?? [])
+    const waiting = findWaiting(location, students, codes).filter(({ id }) => !codes.has(id))
+    if (waiting.length === 0) return []
+    if (findAwaited(exam, term).length > 0) return note(`${keyTopic.text} ${keyTopic.fix}`, { subject: name })
+    // An exam that nobody has a sheet for doesn't count yet, so no grade is in doubt.
+    if (codes.size + printableSheets(location, students).length === 0)
+      return ask(keyTopic, { subject: name, facts: name })
+    return waiting.map((student) => ask(keyTopic, { subject: name, student, grades: [name], facts: name }))
+  })
+}
 
 /** Makes the missing sheets for each exam whose labs have been graded, and stores the scores of each one that has answers. */
 export async function holdExams(
   context: Context,
-  plan: GradingPlan,
+  plan: ExamPlan,
   state: ClassState,
   signal: AbortSignal,
 ): Promise<void> {
@@ -58,7 +90,7 @@ interface ExamOutcome extends Pick<ScoredAssignment, 'scores' | 'conflicts'> {
 
 function scoreExam(
   exam: ScoredAssignment,
-  { term, out }: GradingPlan,
+  { term, out, key }: ExamPlan,
   answers: readonly AnswersSource[] = [],
 ): ExamOutcome {
   const { name, labs, sheets, max } = exam
@@ -87,6 +119,7 @@ function scoreExam(
   if (results.problems.length === 0 && findAnswered(students, answers).size === 0) {
     if (hasSheets)
       return { scores: null, messages: [note(`To print the sheets, open ${join(out, examPaths(name).sheets)}`)] }
+    if (key === undefined) return { scores: null, messages: [] }
     const text = `Couldn't make any sheets for ${labs.join(', ')}, so the exam wasn't graded.`
     return { scores: null, messages: askAbout([], text, 'Choose other labs. Labs 01 to 08 work best on paper.') }
   }

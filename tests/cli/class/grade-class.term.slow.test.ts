@@ -196,10 +196,11 @@ it('grades a term over several runs', async () => {
 
 it('grades two downloads with flags instead of a class file', async () => {
   const instructor = new Instructor()
-  const shared = '--out grades --jobs 2 --as-of 2026-03-01'
+  const shared = '--key peerlab.key --out grades --jobs 2 --as-of 2026-03-01'
   const roster = (ann: string, bob: string): string =>
     `id,name,handed_in,extension\nann,Ann Ash,${ann},\nbob,Bob Birch,${bob},1\ncem,Cem Cedar,,\n`
   instructor.write({
+    'peerlab.key': 'a key for these tests',
     'week-1/ann/multiaddr.ts': multiaddr('rankDials'),
     'week-1/bob/multiaddr.ts': multiaddr(),
     'week-1.csv': roster('2026-02-02 12:00', '2026-02-05 12:00'),

@@ -39,6 +39,12 @@ export class ClassRuns {
     writeFileSync(this.#roster, text)
   }
 
+  /** Writes a key to `key`, next to the class file, and returns its path. */
+  writeKey(text = 'a key for these tests'): string {
+    writeFileSync(this.path('key'), text)
+    return this.path('key')
+  }
+
   /** Adds files to the named download, and grades it. */
   grade(download: string, files: Files = {}, options: OptionOverrides = {}): Promise<RunResult> {
     const request = withOverrides(writeClass(this.path(download), files), {

@@ -13,7 +13,8 @@ test('with flags, sheets follow the work through shards, a merge, and a withdraw
   const runs = new ClassRuns('id\nann\nbob\neve\n')
   const folders = [runs.path('1'), runs.path('2')]
   const files = { 'ann/gossip.ts': gossip, 'bob/gossip.ts': gossip }
-  for (const [i, out] of folders.entries()) await runs.grade('in', files, { shard: `${i + 1}/2`, out, oralExams: true })
+  const options = { key: runs.writeKey(), oralExams: true }
+  for (const [i, out] of folders.entries()) await runs.grade('in', files, { ...options, shard: `${i + 1}/2`, out })
   expect(folders.map((folder) => oralSheets(folder).all().length)).toEqual([2, 1])
   await runs.run((context) => mergeClasses(context, { folders, out: runs.out }))
   expect(runs.read('oral-exams.html').match(/(?:Your|Provided) code:/g)).toEqual([

@@ -7,6 +7,7 @@ import { prepareExam } from '../../../../cli/class/exam/prepare-exam.ts'
 import { answerKey } from '../../../../cli/class/exam/sheet.ts'
 import type { Message } from '../../../../cli/class/messages/message.ts'
 import { studentWithId } from '../../../../cli/class/roster/student.ts'
+import { readKey } from '../../../../cli/grading/key.ts'
 import { codeFromHints, sampleSheet } from '../../../../tools/bench/exam/sample-sheets.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { captureOutput } from '../../support/class.ts'
@@ -25,7 +26,7 @@ function prepare(runs: ClassRuns, code: Readonly<Record<string, string>>): Promi
     out: runs.out,
     name: 'midterm',
     candidates,
-    key: undefined,
+    key: readKey(runs.writeKey()),
     jobs: 1,
     signal,
   })

@@ -12,7 +12,9 @@ import { gossipWith } from '../../support/graded-class.ts'
 it("makes an exam's sheets once its lab is graded, and ties the answers to them through a rename or a loss", async () => {
   const runs = new ClassRuns('id\nann\n')
   const sheets = join(runs.out, 'exams/midterm/sheets.html')
+  runs.writeKey()
   const classFile = `roster: roster.csv
+key: key
 assignments:
   week-3: { labs: [06a-multiaddr], submissions: week-3, weight: 1 }
   midterm: { exam: [06a-multiaddr], answers: midterm.csv, weight: 3 }`
@@ -72,7 +74,9 @@ assignments:
 it('says so if an exam has no questions that work on paper, and leaves it out of the grade', async () => {
   const runs = new ClassRuns('id\nann\nbob\n')
   writeFiles(runs.path('week'), { 'ann/gossip.ts': gossipWith('deliver'), 'bob/gossip.ts': gossipWith('spread') })
+  runs.writeKey()
   const classFile = `roster: roster.csv
+key: key
 assignments:
   week: { labs: [03-gossip, 08b-scoring], submissions: week, weight: 1 }`
   await runs.gradeFile(classFile)
