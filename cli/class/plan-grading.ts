@@ -107,7 +107,6 @@ export async function planGrading(
   const provisional = gradeAssignments(term, () => undefined)
   const check = checkDownloads(declaration, term, provisional, now)
   const notes = [
-    ...timeEditor.describe(),
     ...describeOldRevisions(manifests, (choice) => spell('revision', choice)),
     ...describeTests(term, manifests, key),
     ...(options.oralExams && !oralExams
@@ -124,6 +123,7 @@ export async function planGrading(
     ...describeImports(term),
     // A shard makes no sheets, and doesn't have the class's.
     ...(key === undefined && shard.count === 1 ? askForKey(term, resolve(out), answers) : []),
+    ...timeEditor.describe(),
     ...notes.map((text) => note(text)),
   ]
   return {

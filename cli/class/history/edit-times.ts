@@ -6,6 +6,7 @@ import { formatNames } from '../../shared/format-names.ts'
 import { findStudent } from '../edit-class.ts'
 import type { GradingRequest } from '../grade-options.ts'
 import { formatDuration } from '../grades/lateness.ts'
+import { note, type Message } from '../messages/message.ts'
 import { parseDateOption } from '../parse-options.ts'
 import { parsePrintedTime } from '../roster/printed-time.ts'
 import { listStudents } from '../roster/student.ts'
@@ -22,7 +23,7 @@ export interface TimeEdit {
   /** Returns undefined if the edit isn't about this upload. `own` has all of its student's uploads of the lab. */
   readonly apply: (upload: LabSubmission, own: readonly LabSubmission[]) => LabSubmission | undefined
   /** Tells the instructor about the uploads that it changed, as they were. Throws if it had to change one, but didn't. */
-  readonly describe: (changed: readonly LabSubmission[]) => string
+  readonly describe: (changed: readonly LabSubmission[]) => Message
 }
 
 export function parseTimeEdits(request: GradingRequest, declaration: GradingDeclaration): TimeEdit[] {
@@ -55,12 +56,12 @@ export class TimeEditor {
     })
   }
 
-  describe(): string[] {
+  describe(): Message[] {
     return Array.from(this.#changed, ([edit, changed]) => edit.describe(changed))
   }
 }
 
-function parseReset(text: string, { assignments, earlier }: GradingDeclaration): TimeEdit {
+function parseReset(text: string, { assignments, earlier, settings }: GradingDeclaration): TimeEdit {
   const [name = '', who] = text.split(/:(.*)/)
   const all = assignments.filter((each): each is DeclaredLabs => each.kind === 'labs')
   const assignment = all.find((each) => each.name === name) ?? all.find((each) => each.labs.includes(toLabId(name)))
@@ -80,9 +81,23 @@ function parseReset(text: string, { assignments, earlier }: GradingDeclaration):
     apply: (upload, own) => (labs.includes(upload.lab) && isOwned(upload) ? resetTime(upload, own) : undefined),
     describe: (changed) =>
       changed.length > 0
-        ? `${name}: Resetting the times of ${listNames(changed)}.`
-        : `${safeLine(text)}: No times to reset. To change an overwritten upload's time, or to withdraw wrong code, see "Stored uploads" in index.html.`,
+        ? note(`${name}: Resetting the times of ${listNames(changed)}.`, {
+            details: describeUndo(changed, settings.timeZone),
+          })
+        : note(
+            `${safeLine(text)}: No times to reset. To change an overwritten upload's time, or to withdraw wrong code, see "Stored uploads" in index.html.`,
+          ),
   }
+}
+
+/** A student may really have uploaded the same code twice, and nothing else records the earlier time. */
+function describeUndo(uploads: readonly LabSubmission[], zone: string | undefined): string[] {
+  return uploads.flatMap((upload) => {
+    const { at } = timeOf(upload)
+    return at === null
+      ? []
+      : `${listNames([upload])} (${upload.lab}): to go back, use ${setTimeOption(upload, at, zone)}`
+  })
 }
 
 /** Leaves an overwritten version alone, because the files say nothing about when it was submitted. */
@@ -115,7 +130,7 @@ function parseSetTime(text: string, dates: DateOptions): TimeEdit {
   return {
     apply: (upload, own) => (findUploads(id, own).includes(upload) ? setTime(upload, timeFor(upload), own) : undefined),
     describe: (changed) => {
-      if (changed.length > 0) return describeSetTime(changed[0]!, timeFor(changed[0]!), dates.zone)
+      if (changed.length > 0) return note(describeSetTime(changed[0]!, timeFor(changed[0]!), dates.zone))
       throw new UsageError(
         `Invalid --set-time: no upload has the ID "${safeLine(id)}".`,
         'Copy the ID from "Stored uploads" in index.html.',

@@ -58,6 +58,15 @@ it.each(['week', '03-gossip:Ann Ash'])(
   },
 )
 
+it('prints the option that gives back a time that was reset', async () => {
+  const week = new Week().download(moodleFile)
+  await week.grade(worksheet(onTime))
+  await week.grade(worksheet(late))
+  const setTime = printedTime(await week.grade(worksheet(late), { resetTimes: 'week' }))
+  await week.grade(worksheet(late), { setTime })
+  expect(await week.grade(worksheet(late))).toMatchObject({ exitCode: 0, score: '25' })
+})
+
 it.each(['none', { rate: '10%/day' }])('reports replaced code until it is withdrawn, with late: %j', async (rule) => {
   const week = new Week({ late: rule })
   await week.download('1001/gossip.ts').grade(typed(onTime))
