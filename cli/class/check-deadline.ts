@@ -1,20 +1,39 @@
 /** Finds the doubts about an assignment's deadline that a whole class shares. */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { inputRequiredError, type CliError } from '../shared/failure.ts'
 import type { ClassOverview } from './class-overview.ts'
 import { measureLateness, type DeadlineSettings } from './grades/lateness.ts'
 import type { StudentGrade } from './grades/student-grade.ts'
 import { ask, type Message } from './messages/message.ts'
 import type { ReadDownload } from './read-download.ts'
 import { studentDeadline, type Student } from './roster/student.ts'
-import { minuteMs, offsetOf } from './roster/timestamps.ts'
+import { dayMs, minuteMs, offsetOf } from './roster/timestamps.ts'
 import type { SubmissionTime } from './submissions/lab-submission.ts'
 import { isGiven, timeOf } from './submissions/upload.ts'
+import { activeAssignments, labAssignments, type StoredTerm } from './term/assignment.ts'
 import { describeTime } from './term/format-time.ts'
 
 /** Time zones range from UTC-12 to UTC+14. */
 const minOffsetMs = -12 * 60 * minuteMs
 const maxOffsetMs = 14 * 60 * minuteMs
+
+/** Less than the time from one quarter to the next, but more than a class would postpone a deadline. */
+const termMs = 60 * dayMs
+
+/** A student who repeats the course would keep last term's uploads, manual grades, and exam sheets. */
+export function checkNextTerm(earlier: StoredTerm | undefined, term: StoredTerm, out: string): CliError | undefined {
+  if (earlier === undefined || term.settings.classFile === undefined || term.settings.anyway) return undefined
+  const moved = labAssignments(term).find(({ labs, settings: { due } }) => {
+    const before = activeAssignments(earlier).find((each) => each.labs.some((lab) => labs.includes(lab)))?.settings.due
+    return due !== null && due - (before ?? due) >= termMs
+  })
+  if (moved === undefined) return undefined
+  return inputRequiredError(
+    `The deadline of ${moved.name} has moved by two months or more, so ${out} may have last term's uploads and grades.`,
+    'For a new term, copy only the class file into a new directory, and remove any "out". If it\'s the same term, use --anyway once.',
+  )
+}
 
 /**
  * For a class without a time zone. The default only matters if either the deadline or a time has an offset, but not both.

@@ -7,6 +7,7 @@ import { parseCount } from '../shared/batch/parse-count.ts'
 import { parseShard, type Shard } from '../shared/batch/shard.ts'
 import { UsageError } from '../shared/failure.ts'
 import { createSeedLookup } from './assigned-seeds.ts'
+import { checkNextTerm } from './check-deadline.ts'
 import { checkDownloads } from './check-download.ts'
 import { declareFromFile } from './class-file/declare-from-file.ts'
 import { findClassFile } from './class-file/find-class-file.ts'
@@ -137,7 +138,7 @@ export async function planGrading(
     key,
     answers,
     // A shard in a new directory doesn't know the class's columns, so `class merge` asks about them.
-    warning: check.warning ?? (shard.count === 1 ? question : undefined),
+    warning: checkNextTerm(earlier, term, out) ?? check.warning ?? (shard.count === 1 ? question : undefined),
   }
 }
 

@@ -5,7 +5,7 @@ import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { questionIds, questionsIn } from '../support/class-runs.ts'
 import { writeFiles } from '../support/class.ts'
 import { gossip, gossipWith } from '../support/graded-class.ts'
-import { gradescope, strong, WeekRuns } from '../support/week-runs.ts'
+import { gradescope, onTime, strong, WeekRuns } from '../support/week-runs.ts'
 
 async function questions(...week: Parameters<WeekRuns['week']>) {
   return questionsIn(await new WeekRuns().week(...week))
@@ -91,5 +91,30 @@ describe('a download from before the deadline', () => {
     const due = statSync(runs.path('subs')).ctimeMs + hours * hourMs
     const entry = `due: ${new Date(due).toISOString()}, submissions: subs`
     expect(await plan(runs, entry, due + 2 * hourMs)).toHaveLength(count)
+  })
+})
+
+describe('a graded assignment whose deadline moves', () => {
+  async function gradeWeek(): Promise<WeekRuns> {
+    const runs = new WeekRuns()
+    await runs.week({ 'ann/gossip.ts': onTime(strong) }, { roster: 'id\nann' })
+    return runs
+  }
+
+  it("to the next term stops the run, so that last term's work doesn't count", async () => {
+    const runs = await gradeWeek()
+    await expect(runs.week({}, { roster: 'id\nann', due: '2027-02-02' })).rejects.toThrow("last term's uploads")
+  })
+
+  it('by a few weeks is graded', async () => {
+    const runs = await gradeWeek()
+    await runs.week({}, { roster: 'id\nann', due: '2026-12-22' })
+    expect(runs.weekScores).toEqual(['25'])
+  })
+
+  it('by months only needs --anyway once', async () => {
+    const runs = await gradeWeek()
+    await runs.gradeFile(runs.read('../class.yaml').replace('2026-11-10', '2027-11-10'), { anyway: true })
+    expect(await runs.gradeFile()).toMatchObject({ exitCode: 0 })
   })
 })
