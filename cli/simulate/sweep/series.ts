@@ -72,3 +72,8 @@ function chooseXParameter({ by, isOrdered }: ReportLayout, groups: readonly RunG
 function distinct(values: readonly unknown[]): unknown[] {
   return [...new Set(values)]
 }
+
+/** Whether some of the point's runs have no value, so that its mean excludes them. */
+export function isPartial({ summary }: PlotPoint): boolean {
+  return summary !== undefined && summary.notReached > 0
+}

@@ -1,7 +1,7 @@
 import type { Measure, Scenario } from '@peerlab/engine'
 import { ticks } from 'd3-array'
 import { formatNumber } from '../../shared/format.ts'
-import { plotData, type PlotPoint, type PlotData, type Series } from './series.ts'
+import { isPartial, plotData, type PlotPoint, type PlotData, type Series } from './series.ts'
 import { formatSignificant, displayUnitOf } from './format-numbers.ts'
 import type { RunGroup } from './statistics.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
@@ -210,10 +210,6 @@ function axisTitle({ parameters }: Scenario, name: string): string {
 
 function withUnit(label: string, unit: string): string {
   return unit === '' || unit === label ? label : `${label} (${unit})`
-}
-
-function isPartial({ summary }: PlotPoint): boolean {
-  return summary !== undefined && summary.notReached > 0
 }
 
 function marksOf({ series }: PlotData): PlotPoint[] {

@@ -1,8 +1,9 @@
 import type { Curve, Measure } from '@peerlab/engine'
 import type { Context } from '../../shared/context.ts'
+import { formatNames } from '../../shared/format-names.ts'
 import { chartWidth, dottedSymbols, labelWidth, solidSymbols, overlay, plotRows, type Scale } from '../run/chart.ts'
 import { formatSignificant, displayUnitOf } from './format-numbers.ts'
-import type { PlotPoint, PlotData, Series } from './series.ts'
+import { isPartial, type PlotPoint, type PlotData, type Series } from './series.ts'
 
 /** Any more charts would scroll the table off the screen. */
 const maxCharts = 3
@@ -47,11 +48,13 @@ function renderChart(
   })
   const { unit } = displayUnitOf(measure)
   const title = `${measure.label}${unit === '' ? '' : ` (${unit})`}${label === '' ? '' : `, ${label}`}`
+  const partial = marks.filter(isPartial).map((mark) => mark.label)
   return [
     out.bold(title),
     ...chartRows,
     out.dim(indent + first.label + `${xParameter} ${last.label}`.padStart(width - first.label.length)),
     `${indent}${out.cyan('──')} mean${points.some((mark) => mark.low !== null) ? '   ·· 95% confidence interval' : ''}`,
+    ...(partial.length === 0 ? [] : [`${indent}Excludes runs with no value at ${xParameter} ${formatNames(partial)}`]),
   ]
 }
 

@@ -63,3 +63,12 @@ test('the x-axis uses a numeric parameter if possible, and breaks ties by choosi
   expect(across('mixed').isNumeric).toBe(false)
   expect(across('fanout', 'loss', 'unknown').series[0]!.label).toBe('loss=1, unknown=not set')
 })
+
+test('the legend names the points at which some runs had no value', () => {
+  const groups = [
+    groupOf({ fanout: 1 }, null, null, 9),
+    groupOf({ fanout: 2 }, 400, 30, 5),
+    groupOf({ fanout: 3 }, 200),
+  ]
+  expect(draw(groups).at(-1)!.trim()).toBe('Excludes runs with no value at fanout 1, 2')
+})
