@@ -40,7 +40,8 @@ function protectedKind(path: string): string | undefined {
   if (projectName.test(basename(path))) return 'a project file'
   const start = readStart(path)
   if (sweepStart.test(start)) return 'the results of a sweep'
-  if (key.test(start)) return 'a grading key'
+  // Any text can be a key, so only its name may give it away.
+  if (key.test(start) || path.endsWith('.key')) return 'a grading key'
   if (sourceName.test(path) && !outputStarts.some((pattern) => pattern.test(start))) return 'a source file'
   return undefined
 }

@@ -17,6 +17,7 @@ const files = {
   'shard.jsonl': sweep,
   'package.json': '{ "name": "mine" }',
   secret: 'a passphrase that is long enough to be used as a key',
+  'phrase.key': 'any secret text works as a key',
   'class.key': `${'ab'.repeat(32)}\n`,
 }
 
@@ -39,6 +40,7 @@ test.each([
   ['grade gossip --format csv --key secret --out secret', 'already uses'],
   ['export gradescope gossip --key secret --out secret', 'already uses'],
   ['export gradescope gossip --out class.key', 'a grading key'],
+  ['run gossip --seed 1 --packets phrase.key', 'a grading key'],
 ])('"%s" is rejected and changes nothing', async (command, reason) => {
   const dir = enterProject()
   expect(await runCli(command)).toMatchObject({ code: 2, err: expect.stringContaining(reason) })
