@@ -15,6 +15,10 @@ export interface Key {
 /** A shorter key could be guessed. */
 const minKeyBytes = 16
 
+/** It fails if the file exists, because a key can't be recovered. */
+const createKeyScript =
+  "fs.writeFileSync(process.argv[1], crypto.randomBytes(32).toString('hex'), { flag: 'wx', mode: 0o600 })"
+
 /**
  * Reads a key from a text file and trims surrounding whitespace. The same text gives the same key in any Unicode
  * encoding, including PowerShell's UTF-16. The decoding of invalid Unicode must not change, because that would change
@@ -23,7 +27,7 @@ const minKeyBytes = 16
 export function readKey(file: string): Key {
   const fix =
     'If your class already has a key, find that file, because a new key changes the hidden tests.\n' +
-    `To generate a key, which overwrites any file of that name, run: node -e "console.log(crypto.randomBytes(32).toString('hex'))" > ${formatArgument(file)}`
+    `To create one, run: node -e "${createKeyScript}" ${formatArgument(file)}`
   const bytes = Buffer.from(decodeText(readInput(file, fileKinds.key, fix), 'utf-8').text.trim())
   if (bytes.length < minKeyBytes) {
     throw new UsageError(
