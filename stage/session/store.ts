@@ -37,7 +37,7 @@ export class Store {
   readonly #tables = new Map<string, Table<unknown>>()
   #log: ChangeLog | undefined
   readonly #onWriteError: (error: Error) => void
-  #hasReportedError = false
+  #hasUnsavedChanges = false
 
   /**
    * @param file loaded if it exists, and otherwise created on the first change
@@ -106,6 +106,17 @@ export class Store {
     return table as Map<string, unknown> as Map<string, Value>
   }
 
+  /** Saves the changes whose writes failed, if there are any. Returns the error if it fails again. */
+  flush(): Error | undefined {
+    try {
+      if (this.#hasUnsavedChanges) this.#log?.flush()
+      this.#hasUnsavedChanges = false
+      return undefined
+    } catch (error) {
+      return error as Error
+    }
+  }
+
   #rows(): readonly Line[] {
     return [...this.#tables].flatMap(([name, table]) => Array.from(table, (row): Line => [name, ...row]))
   }
@@ -118,10 +129,10 @@ export class Store {
   #write(line: Line): void {
     try {
       this.#log?.append(JSON.stringify(line))
-      this.#hasReportedError = false
+      this.#hasUnsavedChanges = false
     } catch (error) {
-      if (!this.#hasReportedError) this.#onWriteError(error as Error)
-      this.#hasReportedError = true
+      if (!this.#hasUnsavedChanges) this.#onWriteError(error as Error)
+      this.#hasUnsavedChanges = true
     }
   }
 }

@@ -1,10 +1,13 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { labsIn } from '../../../stage/labs/workspace.ts'
+import type { Store } from '../../../stage/session/store.ts'
 import type { Context } from '../../shared/context.ts'
-import { UsageError } from '../../shared/failure.ts'
+import { ExecutionError, UsageError } from '../../shared/failure.ts'
+import { printFailure } from '../../shared/print-failure.ts'
 import { workspaceRoot } from '../../shared/project.ts'
-import { sessionFiles, sessionsDir } from './saved-room.ts'
+import { reasonOf, sessionFiles, sessionsDir } from './saved-room.ts'
 import { readSession } from './read-session.ts'
 import { sessionPage } from './session-page.ts'
 import { votesAsCsv } from './tally.ts'
@@ -35,13 +38,41 @@ export function reportSession({ out }: Context, { date = '', names, out: folder 
     out.line(`To report on another session from that day, run: npx peerlab session report ${other.slice(0, 19)}`)
 }
 
+/** Reports on each session of a server that has stopped. One that fails doesn't affect the others. */
+export async function reportOnStop(context: Context, sessions: Iterable<Store>): Promise<void> {
+  const failures = Array.from(sessions, (session) => tryReport(context, session)).filter((each) => each !== undefined)
+  const last = failures.pop()
+  for (const failure of failures) await printFailure(failure, context)
+  if (last !== undefined) throw last
+}
+
+/** An incomplete file gets no report, which would pass for the whole session's. */
+function tryReport({ out }: Context, session: Store): ExecutionError | undefined {
+  const file = session.file!
+  const command = `npx peerlab session report ${basename(file).slice(0, 19)}`
+  const saveError = session.flush()
+  if (saveError !== undefined) {
+    const [lost, fix] = existsSync(file)
+      ? ['Its latest changes are', `Fix that, and report on the part that was saved with: ${command}`]
+      : ['All of it is', 'Fix that before you present again.']
+    const problem = `Couldn't save the session in ${file}: ${reasonOf(saveError)}. ${lost} lost, so there's no report.`
+    return new ExecutionError(problem, fix, saveError)
+  }
+  try {
+    if (existsSync(file)) out.line(`Session report: ${writeReport(file, sessionsDir)}`)
+    return undefined
+  } catch (error) {
+    const problem = `The session is saved, but its report couldn't be written: ${reasonOf(error as Error)}.`
+    return new ExecutionError(problem, `Fix that, and then run: ${command}`, error)
+  }
+}
+
 /** Returns the path of the HTML report. The CSV file is written next to it. */
 export function writeReport(file: string, folder: string, withNames = true): string {
   const session = readSession(file, labsIn(workspaceRoot), withNames)
   const path = join(folder, reportName(file))
-  mkdirSync(folder, { recursive: true })
-  writeFileSync(`${path}.html`, sessionPage(session))
-  writeFileSync(`${path}.csv`, votesAsCsv(session))
+  writeAtomically(`${path}.html`, sessionPage(session))
+  writeAtomically(`${path}.csv`, votesAsCsv(session))
   return `${path}.html`
 }
 

@@ -9,6 +9,7 @@ import type { Branding } from '../../../stage/protocol/summary.ts'
 import type { Context } from '../../shared/context.ts'
 import { formatCount } from '../../shared/format.ts'
 import { workspaceRoot } from '../../shared/project.ts'
+import { explainSystemError } from '../../shared/system-failure.ts'
 
 /** Long enough for a full-day workshop, but short enough that the next day's audience gets a new session. */
 const sessionTtlMs = 12 * 3_600_000
@@ -34,8 +35,10 @@ export function openSession(
   { out, err }: Context,
   { port, shows, slides, branding, command, isNew }: SessionOptions,
 ): Store {
-  const onSaveError = ({ message }: Error): void =>
-    err.line(`Warning: Can't save votes and questions, so they'll be lost when the server stops: ${message}`)
+  const onSaveError = (error: Error): void => {
+    err.line(`Warning: Can't save votes, questions, or lab progress in ${sessionsDir}: ${reasonOf(error)}.`)
+    err.line('Keep presenting. If you fix this before you stop the server, nothing is lost.')
+  }
   const savedFile = isNew === true ? undefined : latestSession(port, shows)
   const store = savedFile === undefined ? undefined : new Store(savedFile, onSaveError)
   if (store?.problem !== undefined) {
@@ -62,6 +65,9 @@ export function openSession(
   out.line(`To start a new session, run: ${command} --new-session`)
   return store
 }
+
+/** Says why a write failed, as a clause. */
+export const reasonOf = ({ message }: Error): string => explainSystemError(message)?.reason ?? message
 
 /** Makes a session the most recent one, even if nothing in it changes before the server stops. */
 export function markPresented({ file }: Store): void {

@@ -1,6 +1,7 @@
-import { existsSync, realpathSync } from 'node:fs'
+import { realpathSync } from 'node:fs'
 import { lecturePlan } from '../../../course/decks/deck-link.ts'
 import { Handout } from '../../../stage/session/handout.ts'
+import type { Store } from '../../../stage/session/store.ts'
 import type { Presented } from '../../../stage/stage-options.ts'
 import { chooseAnswers } from '../../labs/answers-choice.ts'
 import { DiskWorkspace } from '../../labs/workspace/disk-workspace.ts'
@@ -14,7 +15,7 @@ import { presentableDecks } from './decks.ts'
 import { offerLecture } from './offer-lecture.ts'
 import { brandingOf, resolvePresentation, type Presentation } from '../plan/presentation.ts'
 import { warnAboutPlan } from '../plan/show-plan.ts'
-import { markPresented, openSession, sessionsDir, wasPresentedLast } from '../room/saved-room.ts'
+import { markPresented, openSession, wasPresentedLast } from '../room/saved-room.ts'
 import { servedWorkspace } from './running-server.ts'
 import { withStageServer } from './serve-stage.ts'
 import { parsePublicUrl, parseSiteUrl, startSharing, printSharingUrls } from './share.ts'
@@ -103,26 +104,28 @@ async function present(context: Context, request: PresentRequest): Promise<void>
   }
   const shared = request.share === true ? startSharing(context, port, publicOrigin) : undefined
   // The presenter can start new sessions while the server is running, and each one gets its own report.
-  const sessionFilePaths = new Set<string | undefined>()
-  /** --new-session applies once to each presentation, so that returning to one keeps its votes. */
-  const opened = new Set<string | undefined>()
+  const sessions = new Set<Store>()
+  /** Returning to a presentation continues its session from memory, because the file may lack some votes. */
+  const opened = new Map<string | undefined, Store>()
   const withStore = (shown: Presentation): Presented => ({
     shows: shown.shows,
     page: shown.page,
     handout: shared && handoutOf(context, shown, port, siteUrl),
     store(isNew) {
       const { shows, slides, plan: shownPlan } = shown
-      const session = openSession(context, {
-        port,
-        shows,
-        slides,
-        branding: shownPlan && brandingOf(shownPlan),
-        command: `npx peerlab ${command}${requestedPort === undefined ? '' : ` --port ${port}`}`,
-        isNew: isNew || (request.newSession === true && !opened.has(shows)),
-      })
+      const session =
+        (isNew ? undefined : opened.get(shows)) ??
+        openSession(context, {
+          port,
+          shows,
+          slides,
+          branding: shownPlan && brandingOf(shownPlan),
+          command: `npx peerlab ${command}${requestedPort === undefined ? '' : ` --port ${port}`}`,
+          isNew: isNew || request.newSession,
+        })
       if (opened.size > 0) markPresented(session)
-      opened.add(shows)
-      sessionFilePaths.add(session.file)
+      opened.set(shows, session)
+      sessions.add(session)
       return session
     },
   })
@@ -153,11 +156,10 @@ async function present(context: Context, request: PresentRequest): Promise<void>
       if (!answers) context.out.line(answersNote)
       await stopped
     },
-  )
+  ).finally(() => sessions.forEach((session) => session.flush()))
   if (shared === undefined) return
-  const { writeReport } = await import('../room/report-room.ts')
-  for (const file of sessionFilePaths)
-    if (file !== undefined && existsSync(file)) context.out.line(`Session report: ${writeReport(file, sessionsDir)}`)
+  const { reportOnStop } = await import('../room/report-room.ts')
+  await reportOnStop(context, sessions)
 }
 
 /** The whole course is too long to print during a session. */
