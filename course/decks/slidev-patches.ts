@@ -21,7 +21,41 @@ const specifierOf = (file: string): string =>
 const importIsServed = `import { isServed } from ${specifierOf('../../../ui/room/served.ts')}`
 const importLinkWithSelection = `import { linkWithSelection } from ${specifierOf('choose-slides.ts')}`
 
+const notSaved = "Peerlab doesn't save code that you type on a slide.\nCopy it into the file with your text editor."
+
+/** The dev server refuses to save, which Slidev's editors wouldn't show. So every deck gets these patches. */
+const editorPatches: readonly Patch[] = [
+  {
+    files: ['internals/NavControls.vue', 'pages/play.vue', 'pages/presenter.vue', 'composables/useDragElements.ts'],
+    reason: 'A deck can turn on the side editor and dragging.',
+    replacements: [[/__SLIDEV_FEATURE_EDITOR__/g, 'false']],
+  },
+  {
+    files: ['internals/ContextMenu.vue', 'setup/context-menu.ts', 'pages/presenter.vue'],
+    reason: 'Even with `editor: false`, these offer editors, and a button that rewrites the deck.',
+    replacements: [[/(?<=v-if="|show: )__DEV__/g, 'false']],
+  },
+  { files: ['pages/overview.vue'], reason: 'The page edits notes.', replacements: [[/NoteEditable/g, 'NoteStatic']] },
+  { files: ['setup/routes.ts'], reason: '/notes-edit edits notes.', replacements: [['notes-edit.vue', 'notes.vue']] },
+  {
+    files: ['pages/notes.vue'],
+    reason: 'The page links to the notes editor.',
+    replacements: [['<IconButton title="Edit notes"', '<IconButton v-if="false" title="Edit notes"']],
+  },
+  {
+    files: ['builtin/Monaco.vue'],
+    reason: 'Ctrl+S in a {monaco-write} block would seem to save.',
+    replacements: [["import.meta.hot.send('slidev:monaco-write'", `alert(${JSON.stringify(notSaved)}`]],
+  },
+  {
+    files: ['state/storage.ts'],
+    reason: 'If the side editor was left open, Slidev would keep the toolbar up and ignore clicks in the margin.',
+    replacements: [[/useLocalStorage\('slidev-show-editor'.*/g, 'ref(false)']],
+  },
+]
+
 export const patches: readonly Patch[] = [
+  ...editorPatches,
   {
     files: ['internals/Goto.vue', 'internals/NavControls.vue', 'internals/QuickOverview.vue', 'pages/play.vue'],
     reason: "Slidev's controls must take the clicker's steps, and mustn't show a participant the slides to come.",
@@ -92,24 +126,13 @@ export const patches: readonly Patch[] = [
   },
   {
     files: ['pages/notes.vue'],
-    reason: "The page links to the notes editor, and doesn't follow an author's saves.",
+    reason: "The page doesn't follow an author's saves.",
     replacements: [
-      ['<IconButton title="Edit notes"', '<IconButton v-if="false" title="Edit notes"'],
       ['import Modal', "import { useDynamicSlideInfo } from '../composables/useSlideInfo'\nimport Modal"],
       ['sharedState.page)', 'sharedState.page || 1)'], // It's 0 until a window shows a slide.
       ['const showHelp', 'const { info } = useDynamicSlideInfo(pageNo)\nconst showHelp'],
       [/currentRoute\?\.meta\.slide\.note/g, 'info?.note'],
     ],
-  },
-  {
-    files: ['internals/ContextMenu.vue', 'setup/context-menu.ts'],
-    reason: 'Even with `editor: false`, the context menu offers the side editor, and a button that rewrites the deck.',
-    replacements: [[/(?<=v-if="|show: )__DEV__/g, 'false']],
-  },
-  {
-    files: ['state/storage.ts'],
-    reason: 'If the side editor was left open, Slidev would keep the toolbar up and ignore clicks in the margin.',
-    replacements: [[/useLocalStorage\('slidev-show-editor'.*/g, 'ref(false)']],
   },
   {
     files: ['logic/dark.ts', 'state/storage.ts'],
@@ -214,9 +237,8 @@ export const patches: readonly Patch[] = [
   },
   {
     files: ['pages/overview.vue'],
-    reason: "The page edits notes, opens our copy of an author's deck in their editor, and counts no words in a build.",
+    reason: "The page opens our copy of an author's deck in their editor, and counts no words in a build.",
     replacements: [
-      [/NoteEditable/g, 'NoteStatic'],
       ['__DEV__ && route.meta?.slide', "__DEV__ && !route.meta.slide.filepath.includes('.peerlab')"],
       ["slide?.note || ''", "slide?.noteHTML?.replace(/<[^>]*>/g, ' ') ?? ''"],
     ],
@@ -236,10 +258,15 @@ export const slidevPatchesPlugin = {
   name: 'peerlab:slidev-patches',
   enforce: 'pre' as const,
   transform(code: string, id: string): string | undefined {
-    const [, file = ''] = /\/@slidev\/client\/([^?]+)(?:\?v=\w+)?$/.exec(id) ?? []
-    const matching = patches.filter(({ files }) => files.includes(file))
+    const matching = patchesFor(id, patches)
     return matching.length === 0 ? undefined : matching.reduce((text, patch) => applyPatch(text, patch, id), code)
   },
+}
+
+/** For a deck with its own design, which may use any version of Slidev. A patch that doesn't apply is skipped. */
+export function removeEditors(code: string, path: string): string {
+  const replacements = patchesFor(path.replaceAll('\\', '/'), editorPatches).flatMap((patch) => patch.replacements)
+  return replacements.reduce((text, [before, after]) => text.replace(before, () => after), code)
 }
 
 /** Throws the error that a build would, given the directory of `@slidev/client`. */
@@ -248,6 +275,11 @@ export function assertPatchesApply(clientDir: string): void {
     const path = join(clientDir, file)
     if (existsSync(path)) slidevPatchesPlugin.transform(readFileSync(path, 'utf8'), `/@slidev/client/${file}`)
   }
+}
+
+function patchesFor(id: string, list: readonly Patch[]): readonly Patch[] {
+  const [, file = ''] = /\/@slidev\/client\/([^?]+)(?:\?v=\w+)?$/.exec(id) ?? []
+  return list.filter(({ files }) => files.includes(file))
 }
 
 function applyPatch(code: string, { reason, replacements }: Patch, id: string): string {

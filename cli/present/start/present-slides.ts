@@ -92,7 +92,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
     const { prepareDeck } = await import('./own-design.ts')
     const { serveDeck } = await import('./serve-deck.ts')
     const prepared = await prepareDeck(context, deck)
-    return await serveDeck(context, prepared, port, onReady, { program: prepared.program })
+    return await serveDeck(context, prepared, port, onReady, { program: prepared.program, hasOwnDesign })
   }
   if (edit) {
     const { editDeck } = await import('./edit-deck.ts')

@@ -24,6 +24,8 @@ const maxOutputLines = 400
 export interface SlideServerOptions {
   /** A replacement for the Slidev CLI that accepts the same arguments. */
   readonly program?: string
+  /** Whether the deck runs without our theme. Defaults to false. */
+  readonly hasOwnDesign?: boolean
   /** Whether an uncaught error fails only the current request instead of crashing the server. Defaults to false. */
   readonly survivesErrors?: boolean
   /** Builds the student's code for the slides. Without it, the server can only bundle TypeScript. */
@@ -42,9 +44,10 @@ export class SlideServer {
 
   /** Starts the server. `deck` is the path to a Markdown file. */
   constructor(deck: string, port: number, options: SlideServerOptions = {}) {
-    const { program = slidevPath(), survivesErrors = false, bundleFile } = options
+    const { program = slidevPath(), hasOwnDesign = false, survivesErrors = false, bundleFile } = options
     this.url = `http://localhost:${port}/`
     const preloads = [new URL('./end-with-parent.ts', import.meta.url), new URL('./guard-slidev.ts', import.meta.url)]
+    if (hasOwnDesign) preloads.push(new URL('./remove-editors.ts', import.meta.url))
     if (survivesErrors) preloads.push(new URL('./keep-serving.ts', import.meta.url))
     const args = [
       ...preloads.flatMap(({ href }) => ['--import', href]),

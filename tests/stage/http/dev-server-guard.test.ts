@@ -56,3 +56,17 @@ test('forbids frames and window handles from other sites', async () => {
     'cross-origin-opener-policy': 'same-origin',
   })
 })
+
+test.each([
+  ['POST', '/__slidev/slides/2.json', 403],
+  ['POST', '/@server-reactive/snapshots', 403],
+  ['POST', '/__mcp', 403],
+  ['PUT', '/unlisted', 403],
+  ['GET', '/__slidev/slides/2.json', 200],
+  ['POST', '/@server-reactive/nav', 200],
+  ['POST', '/@server-reactive/drawings', 200],
+  ['POST', '/room', 200],
+])('its own page can read and sync, but not write: %s %s gets %i', async (method, path, status) => {
+  const origin = await serve()
+  expect((await fetch(origin + path, { method, headers: { origin } })).status).toBe(status)
+})
