@@ -12,6 +12,8 @@ export const strings = {
     ...room.stage,
     invitation: 'Link to these slides',
     phone: 'Presenter only: use your phone as a remote',
+    showKey: 'Show the remote’s QR code',
+    keyEffect: 'Anyone who scans it can control the slides.',
     black: 'All screens are blanked. Press B to resume.',
     takePart: 'Vote and ask',
     summary: 'Session summary',

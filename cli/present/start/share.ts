@@ -82,7 +82,7 @@ export function printSharingUrls(
   if (audience === undefined) return
   out.line(`Audience:   ${audience}`)
   out.line(`Your notes: http://localhost:${port}/presenter?key=${key}`)
-  out.line('Press q on the slides to show the audience URL, or in your notes to show the QR code for your phone.')
+  out.line('Press q on the slides to show the audience URL, or in your notes to use your phone as a remote.')
   if (siteUrl === undefined)
     out.line("The audience's saved summaries won't link to the chapters and demos. To add links, use --site-url <url>.")
 }

@@ -45,10 +45,20 @@ test.each([
   [{ isPresenter: true, leads: true }, true],
   [{ isPresenter: false, leads: true }, false],
   [{ isPresenter: true, leads: false }, false],
-])('a window with %j shows the code that controls the slides: %s', async (window, isShown) => {
+])('a window with %j offers the code that controls the slides: %s', async (window, isShown) => {
   const { page, tell } = await open('RoomInvitation', window)
   await tell(invitationEntry, true)
-  expect(page.html().includes('leader.svg')).toBe(isShown)
+  expect(page.find('button').exists()).toBe(isShown)
+})
+
+test('the code that controls the slides takes a click each time, because the display may be mirrored', async () => {
+  const { page, tell } = await open('RoomInvitation', { isPresenter: true, leads: true })
+  await tell(invitationEntry, true)
+  await page.get('button').trigger('click')
+  expect(page.html()).toContain('leader.svg')
+  await tell(invitationEntry, false)
+  await tell(invitationEntry, true)
+  expect(page.html()).not.toContain('leader.svg')
 })
 
 test('winners who tie share first place', async () => {
