@@ -68,7 +68,7 @@ function tryReport({ out }: Context, session: Store): ExecutionError | undefined
 }
 
 /** Returns the path of the HTML report. The CSV file is written next to it. */
-export function writeReport(file: string, folder: string, withNames = true): string {
+export function writeReport(file: string, folder: string, withNames = false): string {
   const session = readSession(file, labsIn(workspaceRoot), withNames)
   const path = join(folder, reportName(file))
   writeAtomically(`${path}.html`, sessionPage(session))

@@ -103,6 +103,12 @@ test("a report that can't be written leaves the earlier one whole", async () => 
   expect([...filesOf('.html'), ...filesOf('.csv')]).toEqual(earlier)
 })
 
+test("the report leaves out participants' names", async () => {
+  await present((open) => vote(open(false), 1))
+  expect(reportedVotes()).toEqual([1])
+  expect([...filesOf('.html'), ...filesOf('.csv')].join()).not.toContain('Ann')
+})
+
 test('a session in which nothing happened leaves no file', async () => {
   await present((open) => open(false))
   expect(existsSync(sessionsDir)).toBe(false)
