@@ -9,7 +9,7 @@ import { SessionLabs } from './labs/session-labs.ts'
 import { SessionNetwork } from './session/session-network.ts'
 import { networkPath } from '../network/wire/link.ts'
 import { hasPresenterToken, renewPresenterToken, presenterCookie } from './http/presenter-token.ts'
-import { addressEntry, packageEntry, roomPath } from './protocol/messages.ts'
+import { addressEntry, packageEntry, privateLabsEntry, roomPath } from './protocol/messages.ts'
 import { isLocalRequest } from './http/loopback-address.ts'
 import { slidesVersionName } from './protocol/presentation.ts'
 import { Room } from './session/room.ts'
@@ -113,6 +113,7 @@ export class StageServer {
       () => labs.board.end(),
       () => network?.end(),
     ]
+    if (this.#options.shared !== undefined) room.publishEntry(privateLabsEntry, true)
     room.publishEntry(packageEntry, packed !== undefined && existsSync(packed))
     room.publishEntry(slidesVersionName, presented.page?.version ?? null)
     const session: Session = { presented, room, audience, labs, network, end: () => cleanups.forEach((end) => end()) }

@@ -5,7 +5,6 @@ import * as v from 'valibot'
 import type { Audience } from '../audience/audience.ts'
 import { messageOf } from '../../shared/contain.ts'
 import { serveInstallRequest, packagePath } from './install-page.ts'
-import { readLabCode } from '../../compiler/labs/lab-code.ts'
 import { saveBrowserProgress } from '../../course/labs/browser-progress.ts'
 import { readLabProgress } from '../labs/lab-progress.ts'
 import { boardCommandSchema } from '../board/commands.ts'
@@ -17,11 +16,11 @@ import type { SessionNetwork } from '../session/session-network.ts'
 import { networkFeedPath } from '../protocol/network-messages.ts'
 import * as paths from '../protocol/messages.ts'
 import { isLocalRequest } from './loopback-address.ts'
-import { planFilesPath, presentationPath, privateRunHeader } from '../protocol/presentation.ts'
+import { planFilesPath, presentationPath } from '../protocol/presentation.ts'
 import { serveRecording } from './recorded.ts'
 import { sendJson, sendNotFound, sendText, type Access, type Exchange, type Route } from './router.ts'
 import { parseJsonBody, readBody, RejectedRequestError } from './parse-request.ts'
-import { hasUnknownInitiator, otherSiteRefusal } from './same-origin.ts'
+import { otherSiteRefusal } from './same-origin.ts'
 import { audienceOrigin, notSharedRefusal } from './sharing.ts'
 import { lazyApps, pathOf, type Site } from './site.ts'
 import type { App, StageOptions } from '../stage-options.ts'
@@ -205,30 +204,16 @@ async function receiveLabProgress(exchange: Exchange, { options }: Stage): Promi
   exchange.response.writeHead(204).end()
 }
 
-/** A volunteer's selected code comes first. The starter code is for when there's nothing else. */
+/** The starter code is for when there's nothing else. */
 async function sendCodeToRun(exchange: Exchange, { options, labs }: Stage): Promise<void> {
-  const { request, response } = exchange
-  // The presenter's request publishes their file, so a link from another site doesn't count as one.
+  const { request, response, pathname } = exchange
   const isPresenter = exchange.isPresenter && exchange.isSameOrigin
-  const lab = requestedLab(options.workspace, request)
+  const wantsOwn = request.url!.endsWith(paths.ownCodeQuery)
   // Without an audience, any other client is a proxy, or a website that has pointed its domain at this machine.
-  if (lab === undefined || (!isPresenter && options.shared === undefined))
-    return await sendStarterCode(exchange, options)
-  const selected = await labs.shown(lab)
-  if (selected !== undefined) return sendLabCode(response, selected)
-  if (!isPresenter) {
-    const presented = labs.presented.forAudience(lab)
-    return presented === undefined ? await sendStarterCode(exchange, options) : sendLabCode(response, presented)
-  }
-  const current = await readLabCode(options.workspace, lab, options.bundleFile)
-  const isForSlide = !(privateRunHeader in request.headers) && !hasUnknownInitiator(request)
-  if (current !== undefined && isForSlide) labs.presented.record(lab, current)
-  sendLabCode(response, current)
-}
-
-async function sendStarterCode({ response, pathname }: Exchange, { starterCode }: StageOptions): Promise<void> {
-  const [, lab] = /^\/[^/]+\/([^/]+)\.json$/.exec(pathname) ?? []
-  sendLabCode(response, lab === undefined ? undefined : await starterCode?.(lab))
+  const lab = isPresenter || options.shared !== undefined ? requestedLab(options.workspace, request) : undefined
+  const code = lab === undefined ? undefined : await labs.codeToRun(lab, { isPresenter, wantsOwn })
+  const [, id] = /^\/[^/]+\/([^/]+)\.json$/.exec(pathname) ?? []
+  sendLabCode(response, code ?? (id === undefined ? undefined : await options.starterCode?.(id)))
 }
 
 /**

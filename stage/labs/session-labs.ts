@@ -3,10 +3,11 @@ import * as v from 'valibot'
 import { messageOf } from '../../shared/contain.ts'
 import { maxComputers, SessionBoard, type BoardOptions } from '../board/session-board.ts'
 import { passedTable } from '../board/tables.ts'
-import { PresentedCode } from './presented-code.ts'
 import { SessionArena, type ArenaRunner } from './session-arena.ts'
 import {
+  readLabCode,
   readSubmittedCode,
+  type BundleFile,
   type BundleSubmission,
   type CompileSubmission,
   type LabCode,
@@ -14,9 +15,11 @@ import {
 } from '../../compiler/labs/lab-code.ts'
 import {
   labEntry,
+  privateLabsEntry,
   removedEntry,
   shownCodeEntry,
   volunteersEntry,
+  type CodeChoice,
   type LabWork,
   type LabWorkReceipt,
   type Volunteer,
@@ -62,30 +65,40 @@ interface Computer {
 /** A compiled module takes megabytes, so we store its source files instead and compile them again when it's shown. */
 type StoredCode = LabCode & { readonly files?: SubmittedFiles }
 
+interface CodeRequest {
+  readonly isPresenter: boolean
+  /** True for a page that the audience doesn't follow. */
+  readonly wantsOwn: boolean
+}
+
 interface SessionLabsOptions extends BoardOptions {
+  readonly bundleFile: BundleFile
   readonly bundleSent: BundleSubmission
   readonly compileSent?: CompileSubmission | undefined
   readonly arena?: ArenaRunner | undefined
 }
 
-/** Receives participants' lab work, and serves the code that volunteers submit for the slides. */
+/** Receives participants' lab work, and decides whose code the slides run. */
 export class SessionLabs {
   readonly arena: SessionArena
   readonly board: SessionBoard
-  readonly presented = new PresentedCode((lab) => this.#reload(lab))
   readonly #workspace: string
+  readonly #readOwn: (lab: string) => Promise<LabCode | undefined>
   readonly #bundleSent: BundleSubmission
   readonly #compileSent: CompileSubmission | undefined
   readonly #room: Room
   readonly #store: Store
   /** The computers that have sent a file. */
   readonly #computers: Map<string, Computer>
+  /** The presenter's files as they were when shared. A later save, which may solve the lab, stays private. */
+  readonly #sharedFiles = new Map<string, Promise<LabCode | undefined>>()
   /** Increases with every forced reload, so that the lab's entry always gets a new value. */
   #reloadCount = 0
 
   constructor(options: SessionLabsOptions, room: Room, store: Store) {
-    const { workspace, bundleSent, compileSent, arena } = options
+    const { workspace, bundleFile, bundleSent, compileSent, arena } = options
     this.#workspace = workspace
+    this.#readOwn = (lab) => readLabCode(workspace, lab, bundleFile)
     this.#bundleSent = bundleSent
     this.#compileSent = compileSent
     this.#room = room
@@ -99,10 +112,14 @@ export class SessionLabs {
     )
     this.board = new SessionBoard(options, room, store, () => this.#publish())
     room.watch(removedEntry, () => this.#publish())
+    // A shared file isn't saved with the session, so that choice ends with the server.
+    const saved = Object.entries(room.get(shownCodeEntry) ?? {})
+    const kept = saved.filter(([, choice]) => typeof choice !== 'string')
+    if (kept.length < saved.length) store.table('entries').set(shownCodeEntry, Object.fromEntries(kept))
     let previous = room.get(shownCodeEntry) ?? {}
     room.watch(shownCodeEntry, (value) => {
       const current = value ?? {}
-      for (const lab of labsIn(workspace)) if (current[lab] !== previous[lab]) this.#reload(lab)
+      for (const lab of labsIn(workspace)) if (current[lab] !== previous[lab]) this.#choose(lab, current[lab])
       previous = current
     })
     this.#publish()
@@ -126,13 +143,25 @@ export class SessionLabs {
       .map((lab) => ({ lab }))
   }
 
-  /** Returns the submission that the presenter has selected for a lab, if any. */
-  async shown(lab: string): Promise<LabCode | undefined> {
+  /** Returns undefined if the client gets the starter. All windows of a shared session get the same code for a slide. */
+  async codeToRun(lab: string, { isPresenter, wantsOwn }: CodeRequest): Promise<LabCode | undefined> {
     const selected = this.#selected(lab)
-    if (selected?.files === undefined) return selected
+    const getsOwn = isPresenter && (wantsOwn || this.#room.get(privateLabsEntry) !== true)
+    if (selected === undefined) return await (getsOwn ? this.#readOwn(lab) : this.#sharedFiles.get(lab))
+    if (selected.files === undefined) return selected
     const { files, ...code } = selected
     const compiled = await this.#compileSent?.(lab, files).catch((error: unknown) => ({ problem: messageOf(error) }))
     return { ...code, ...compiled }
+  }
+
+  #choose(lab: string, choice: CodeChoice | undefined): void {
+    this.#sharedFiles.delete(lab)
+    if (typeof choice === 'string') {
+      const code = this.#readOwn(lab)
+      code.catch(() => {}) // The requests for it report the error.
+      this.#sharedFiles.set(lab, code)
+    }
+    this.#reload(lab)
   }
 
   #selected(lab: string): StoredCode | undefined {

@@ -145,10 +145,12 @@ export const markQuestionEntry: EntryName<Pick<AudienceQuestion, 'id' | 'isAnswe
 
 /** Each {@link Volunteer} who has submitted lab code. */
 export const volunteersEntry: EntryName<readonly Volunteer[]> = 'volunteers'
-/**
- * Maps a lab to the ID of the volunteer whose code replaces the presenter's on the slides. Set by a presenter window.
- */
-export const shownCodeEntry: EntryName<{ readonly [lab: string]: number | undefined }> = 'shown code'
+/** A volunteer's ID, or a new string each time that the presenter shares their own file. */
+export type CodeChoice = number | `own ${string}`
+/** The code that the slides run for each lab, instead of the default. Set by a presenter window. */
+export const shownCodeEntry: EntryName<{ readonly [lab: string]: CodeChoice | undefined }> = 'shown code'
+/** True if the slides have an audience, so that they run the presenter's lab file only on request. */
+export const privateLabsEntry: EntryName<boolean> = 'private labs'
 
 /** A lab's {@link ArenaState}. Set by the server. */
 export const arenaEntry = (lab: string): EntryName<ArenaState> => `arena ${lab}`
@@ -364,6 +366,8 @@ export const phonePath = '/phone/'
 export const progressPath = 'lab-progress.json'
 /** The bundled code that a slide needs to run a lab. Relative to the site root. */
 export const labCodePath = (lab: string): string => `lab-code/${lab}.json`
+/** Makes {@link labCodePath} return the presenter's own file to the presenter, even if the slides don't run it. */
+export const ownCodeQuery = '?own'
 /** A lab's page on the practice site. Relative to the site root. */
 export const practicePath = (lab: string): string => `practice/#${lab}`
 /** The QR code for {@link practicePath}, in a shared session. */

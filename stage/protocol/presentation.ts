@@ -34,8 +34,5 @@ export const proxiedTag = 'peerlab:proxied'
 /** A meta tag that marks a page that was sent without the presenter's cookie, and so lacks a plan's notes. */
 export const audienceTag = 'peerlab:audience'
 
-/** A request for a lab's code has this header if it isn't for a slide, so the audience mustn't get that version. */
-export const privateRunHeader = 'peerlab-private-run'
-
 /** Where a server has the stills for a book that was built without them, relative to the site's root. */
 export const localStillsPath = 'read/stills/local/'

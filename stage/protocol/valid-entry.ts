@@ -143,7 +143,7 @@ const schemas: readonly (readonly [name: string | ((id: never) => string), schem
   [invitedEntry, nonNegativeInteger],
   [scheduleStartEntry, v.number()],
   [shownQuestionEntry, nonNegativeInteger],
-  [shownCodeEntry, v.record(v.string(), nonNegativeInteger)],
+  [shownCodeEntry, v.record(v.string(), v.union([nonNegativeInteger, v.pipe(v.string(), v.startsWith('own '))]))],
   [codeChosenEntry, v.boolean()],
   [removedEntry, stringList],
   [answersEntry, stringRecord],

@@ -106,7 +106,9 @@ const cast = sync && usePhoneNodes(player, isActive, sync.touch)
 if (!props.standalone) useShownDemo([player], [], story)
 provide(nodeNames, cast?.names)
 defineExpose({ player, touch: () => sync?.touch() })
-const { caption: volunteerCaption } = useVolunteers(() => lab.value)
+const { shown: volunteer, credit } = useVolunteers(() => lab.value)
+/** Beats name the author themselves, and the playground runs the presenter's file whether or not it's shared. */
+const showsCredit = computed(() => lab.value !== undefined && !labBeats && (!props.standalone || volunteer.value))
 
 /** Filtered by the current scenario, because the `controls` prop lags briefly when the scenario changes. */
 const controls = computed(() =>
@@ -265,7 +267,7 @@ watch(player.recording, (recording, previous) => {
     />
     <p v-if="linkMismatch" class="mismatch" role="status">{{ linkMismatch }}</p>
     <p v-else-if="player.isRecorded.value" class="working" role="status">{{ strings.isRecorded }}</p>
-    <p v-else-if="volunteerCaption && !labBeats" class="working">{{ volunteerCaption }}</p>
+    <p v-else-if="credit && showsCredit" class="working">{{ credit.label }}</p>
     <p class="unseen" aria-live="polite">{{ announcement }}</p>
   </div>
 </template>

@@ -1,6 +1,8 @@
 <!-- The presenter's editor. It covers the window, and shares every edit with the session. -->
 <script setup lang="ts">
 import { onMounted, ref, watch } from 'vue'
+import { gossipLab } from '../../recording/drawn-run.ts'
+import VolunteerSelect from '../demo/presented/VolunteerSelect.vue'
 import { room } from '../room/room-state.ts'
 import DrawingEditor from './DrawingEditor.vue'
 import { drawingEntry, type SharedDrawing } from './shared-drawing.ts'
@@ -36,6 +38,7 @@ onMounted(() => {
 <template>
   <dialog ref="dialog" tabindex="-1" :aria-label="strings.draw" @close="emit('close')">
     <DrawingEditor :editor="editor" @playback="share">
+      <VolunteerSelect v-if="editor.run.value.protocol === 'lab'" :lab="gossipLab" />
       <button type="button" class="leads" @click="emit('close')">{{ strings.backToSlide }}</button>
     </DrawingEditor>
   </dialog>

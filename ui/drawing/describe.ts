@@ -19,7 +19,7 @@ export function headlineOf(
   { previous, showsHops }: HeadlineOptions = {},
 ): { lead: string; result: string } {
   const { run, deliveries, live, hops, isSilent } = outcome
-  if (isSilent) return { lead: 'Your code', result: 'sent no messages' }
+  if (isSilent) return { lead: 'The lab code', result: 'sent no messages' }
   const reached =
     deliveries.size === live && live > 1 ? `all ${live} nodes` : `${deliveries.size} of ${count(live, 'node')}`
   const result = showsHops ? `${reached} in ${count(hops, 'hop')}` : reached

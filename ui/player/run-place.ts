@@ -3,8 +3,7 @@
  */
 /// <reference types="vite/types/importMeta.d.ts" />
 import type { LabCode } from '../../compiler/labs/lab-code.ts'
-import { addressEntry, labCodePath } from '../../stage/protocol/messages.ts'
-import { privateRunHeader } from '../../stage/protocol/presentation.ts'
+import { addressEntry, labCodePath, ownCodeQuery, privateLabsEntry } from '../../stage/protocol/messages.ts'
 import type { SandboxedWorker } from '../sandbox/sandboxed-worker.ts'
 import { Sandboxes } from '../sandbox/sandboxes.ts'
 import { room } from '../room/room-state.ts'
@@ -29,17 +28,20 @@ export function startLabWorker(lab: string): SandboxedWorker {
   return sandboxes.take(fetchLabCode(lab))
 }
 
+/** The audience follows the slides, but not the playground, where a presenter may be debugging a solution. */
+const isInPlayground = (): boolean => isServed && location.hash.startsWith('#/playground')
+
 async function fetchLabCode(lab: string): Promise<LabCode> {
-  // The audience follows the slides, but not the playground, where a presenter may be debugging a solution.
-  const headers = location.hash.startsWith('#/playground') ? { [privateRunHeader]: '1' } : {}
-  const response = await fetch(`${import.meta.env.BASE_URL}${labCodePath(lab)}`, { headers })
+  const query = isInPlayground() ? ownCodeQuery : ''
+  const response = await fetch(`${import.meta.env.BASE_URL}${labCodePath(lab)}${query}`)
   if (!response.ok) throw new Error(`The lab "${lab}" isn't available on this site.`)
   return (await response.json()) as LabCode
 }
 
-/** Tells the student how to recover from a failed run. Only a server can rerun the demo when the file is saved. */
+/** Tells the student how to recover from a failed run. Saving reruns the demo only if it runs the file on disk. */
 export function wayOut(lab: string): string {
-  return isServed ? strings.repairLab(lab) : strings.checkLab(lab)
+  const followsSaves = isInPlayground() || (isServed && room.get(privateLabsEntry) !== true)
+  return followsSaves ? strings.repairLab(lab) : strings.checkLab(lab)
 }
 
 /** Returns a playground URL that other people can open. */

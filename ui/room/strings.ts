@@ -1,3 +1,5 @@
+import { isolate } from '../../shared/text-direction.ts'
+
 /** The UI text of a live session. */
 export const strings = {
   stage: {
@@ -43,7 +45,16 @@ export const strings = {
   volunteers: {
     title: 'Code to run',
     own: 'My lab file',
-    runs: (name: string) => `Code by ${name}`,
+    course: 'The course’s code',
+    share: 'My lab file (the audience can download it)',
+    shared: 'My lab file as I shared it',
+    shareAgain: 'My latest save (the audience can download it)',
+    presenter: 'the presenter',
+    starter: { label: 'Starter code', intro: 'This network runs the lab’s starter code.' },
+    credit: (author: string) => ({
+      label: `Code by ${isolate(author)}`,
+      intro: `This network runs code that ${isolate(author)} wrote.`,
+    }),
     none: (lab: string) => `Participants can send their code with: npx peerlab lab send ${lab}`,
   },
   steps: {

@@ -1,4 +1,6 @@
 import { messageOf } from '../../../shared/contain.ts'
+import { privateLabsEntry } from '../../../stage/protocol/messages.ts'
+import { Store } from '../../../stage/session/store.ts'
 import { launchBrowser } from '../../shared/browser/launch-browser.ts'
 import type { Context } from '../../shared/context.ts'
 import { formatArgument } from '../../shared/format.ts'
@@ -25,7 +27,11 @@ export async function printHandout(
     const browser = await launchBrowser()
     try {
       const options = { port: await findFreePort(sessionPort + 1), shows, page, entry: deck.path, added, siteUrl }
-      await withStageServer(context, options, async (url) => ({ pdf } = await printSlides(browser, url)))
+      await withStageServer(
+        context,
+        { ...options, store: storeWithPrivateLabs },
+        async (url) => ({ pdf } = await printSlides(browser, url)),
+      )
     } finally {
       await browser.close()
     }
@@ -38,4 +44,11 @@ export async function printHandout(
     context.err.line(`To send them a PDF afterward, run: npx peerlab export ${subject}`)
     throw error
   }
+}
+
+/** The printing server isn't shared, so it would otherwise run the presenter's lab files. */
+function storeWithPrivateLabs(): Store {
+  const store = new Store()
+  store.table('entries').set(privateLabsEntry, true)
+  return store
 }

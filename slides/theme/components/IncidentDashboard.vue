@@ -5,7 +5,7 @@
 <script setup lang="ts">
 import { useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
 import { computed, shallowRef, watch } from 'vue'
-import { dashboardEntry, labEntry } from '../../../stage/protocol/messages.ts'
+import { dashboardEntry, labEntry, privateLabsEntry } from '../../../stage/protocol/messages.ts'
 import type { BoardView } from '../../../ui/dashboard/board-view.ts'
 import IncidentBoard from '../../../ui/dashboard/IncidentBoard.vue'
 import { useHost } from '../../../ui/page/host.ts'
@@ -23,7 +23,7 @@ const {
   seed?: number
   /** Overrides for the scenario's default parameters. */
   set?: { readonly [name: string]: unknown }
-  /** Adds a switch that reruns the incident with the presenter's code from this lab. */
+  /** Adds a switch that reruns the incident with the presenter's code from this lab, unless the session is shared. */
   lab?: string
 }>()
 
@@ -52,7 +52,7 @@ watch($clicks, (page) => show({ ...view.value, page, enlargedPanel: undefined })
   <IncidentBoard
     is-slide
     :spec="{ scenario: incident, seed, parameters: set }"
-    :lab="isServed ? lab : undefined"
+    :lab="isServed && !room.get(privateLabsEntry) ? lab : undefined"
     :code-version="lab && room.get(labEntry(lab))"
     :is-hidden="!isLive && !isPrintMode"
     :view="view"

@@ -94,7 +94,7 @@ test('a reload and a copied link keep the puzzle, and a pause before a drag cras
 releaseTest('blames the starter code for sending nothing, unless the publisher is down', async () => {
   const page = await visitor.open('#/playground')
   await page.getByLabel(strings.protocol.label).selectOption('lab')
-  await heard(page).toContain('Your code sent no messages.')
+  await heard(page).toContain('The lab code sent no messages.')
   expect(await page.getByRole('link', { name: strings.openLab }).getAttribute('href')).toMatch(/practice\/#03-gossip$/)
   await node(page, 'a').press('Enter')
   await heard(page).toContain('With the publisher down')

@@ -1,8 +1,5 @@
-import { appendFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { summaryPath, labCodePath, labEntry, labWorkPath, shownCodeEntry } from '../../../stage/protocol/messages.ts'
-import { privateRunHeader } from '../../../stage/protocol/presentation.ts'
 import { volunteersEntry, type LabWork, type Volunteer } from '../../../stage/protocol/messages.ts'
 import type { LabCode } from '../../../compiler/labs/lab-code.ts'
 import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
@@ -26,12 +23,12 @@ const fetchCode = ({ url }: typeof room, cookie = '') => fetch(`${url}/${labCode
 const served = async () => (await (await fetchCode(room)).json()) as LabCode
 
 beforeAll(async () => {
-  room = await openRoom({ labs: [lab] })
+  room = await openRoom({ labs: [lab], starterCode: async () => ({ name: 'starter', className: 'Gossip' }) })
   presenter = await room.presenter()
 })
 afterAll(() => room.close())
 
-test("the server serves the selected volunteer's code, and returns to the presenter's code when the volunteer is deselected", async () => {
+test("the server serves the selected volunteer's code, and returns to the starter when the volunteer is deselected", async () => {
   const session = (await (await fetchCode(room, room.presenterCookie)).json()) as LabCode
   const files = { ...file('first() { return value }'), 'helper.ts': 'export const value = 7' }
   expect(await postWork({ files, name: 'Ann' })).toEqual({ status: 200, text: '{"number":1}' })
@@ -139,40 +136,9 @@ test('counts a computer only once in a session saved by an earlier release', asy
   expect([...store.table(`passed ${lab}`).values()]).toEqual([['spread']])
 })
 
-test("the audience gets the starter code until the presenter runs their own lab file, and never sees the presenter's progress", async () => {
-  const session = await openRoom({ labs: [lab], starterCode: async () => 'starter' })
-  onTestFinished(session.close)
-  const follower = await session.window()
+test("the audience never sees the presenter's progress", async () => {
+  const follower = await room.window()
   expect([...follower.state.keys()].filter((name) => name.includes('progress'))).toEqual([])
-  expect(await (await fetchCode(session)).json()).toBe('starter')
-  const presented = await fetchCode(session, session.presenterCookie)
-  expect(presented.headers.get('cache-control')).toBe('no-store')
-  await follower.until((state) => state.startsWith('shown'), labEntry(lab))
-  expect(await (await fetchCode(session)).json()).toEqual(await presented.json())
-})
-
-test('the audience gets only the version that the presenter last ran on a slide', async () => {
-  const session = await openRoom({ labs: [lab], starterCode: async () => 'starter' })
-  onTestFinished(session.close)
-  const follower = await session.window()
-  const save = (comment: string) => appendFileSync(join(session.folder, 'labs', lab, 'gossip.ts'), `// ${comment}\n`)
-  const audienceCode = async () => await (await fetchCode(session)).text()
-
-  save('first edit')
-  await fetchCode(session, session.presenterCookie)
-  save('second edit')
-  const headers = { cookie: session.presenterCookie, [privateRunHeader]: '1' }
-  const inPlayground = await fetch(`${session.url}/${labCodePath(lab)}`, { headers })
-  expect(await inPlayground.text()).toContain('second edit')
-  // Another site's redirect looks like a typed URL.
-  await fetch(inPlayground.url, { headers: { cookie: session.presenterCookie, 'sec-fetch-site': 'none' } })
-  expect(await audienceCode()).toContain('first edit')
-  expect(await audienceCode()).not.toContain('second edit')
-
-  const reloaded = follower.until((state) => state.startsWith('shown'), labEntry(lab))
-  await fetchCode(session, session.presenterCookie)
-  await reloaded
-  expect(await audienceCode()).toContain('second edit')
 })
 
 test('returns 404 for the code of a directory that isn’t a lab', async () => {

@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
-import { strings } from '../../../slides/theme/strings.ts'
 import {
   slidePositionEntry,
   progressEntry,
@@ -115,9 +114,9 @@ test('selecting a volunteer for one lab leaves the selections for other labs unc
   const { room, tell } = await joinRoom()
   const { useVolunteers } = await import('../../../ui/demo/presented/use-volunteers.ts')
   const lab = ref<string | undefined>('a')
-  const { volunteers, caption, show } = useVolunteers(() => lab.value)
+  const { volunteers, credit, select } = useVolunteers(() => lab.value)
   expect(volunteers.value).toEqual([])
-  expect(caption.value).toBeUndefined()
+  expect(credit.value).toBeUndefined()
   await tell(volunteersEntry, [
     { id: 7, name: 'Ada', number: 1, labs: ['a'] },
     { id: 8, name: 'Bo', number: 2, labs: ['b'] },
@@ -125,11 +124,10 @@ test('selecting a volunteer for one lab leaves the selections for other labs unc
   ])
   await tell(shownCodeEntry, { b: 8 })
   const captionOf = (id: number | undefined): string | undefined => {
-    show(id)
-    return caption.value
+    select(id)
+    return credit.value?.label
   }
-  const { runs } = strings.volunteers
-  expect([7, 8, undefined, 9].map(captionOf)).toEqual([runs('Ada'), undefined, undefined, runs('Volunteer 3')])
+  expect([7, 8, undefined, 9].map(captionOf)).toEqual(['Code by Ada', undefined, undefined, 'Code by Volunteer 3'])
   expect(volunteers.value.map(({ id }) => id)).toEqual([7, 9])
   expect(room.get(shownCodeEntry)).toEqual({ a: 9, b: 8 })
   lab.value = undefined

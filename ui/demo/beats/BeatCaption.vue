@@ -37,15 +37,13 @@ const caption = computed((): ReturnType<typeof renderCaption> => {
   if (beats.isWhatIf.value)
     return { lead: describeWhatIf(beats.current.value.spec, player.spec.value, controls), parts: [] }
   // The intro introduces the presenter's own lab file.
-  const author = beats.authorOf(beats.current.value)
-  if (beats.position.value === 0 && (author !== undefined || beats.first.value > 0))
-    return {
-      lead: '',
-      parts: [{ text: author === undefined ? strings.finishedIntro : strings.volunteerIntro(author) }],
-    }
+  const credit = beats.creditOf(beats.current.value)
+  if (beats.position.value === 0 && (credit !== undefined || beats.first.value > 0))
+    return { lead: '', parts: [{ text: credit?.intro ?? strings.finishedIntro }] }
   if (beats.position.value === 0 && intro !== undefined) return renderCaption(intro, read)
   const { lead, parts } = renderCaption(beats.current.value.caption, read)
-  return { lead, parts: beats.hasEnded.value || (lead === '' && beats.position.value > 0) ? parts : [] }
+  const isComplete = beats.hasEnded.value || (lead === '' && beats.position.value > 0)
+  return { lead: lead.replace(strings.yourCode, (words) => credit?.label ?? words), parts: isComplete ? parts : [] }
 })
 const direction = computed(() =>
   directionOf([caption.value.lead, ...caption.value.parts.map(({ text }) => text)].join('')),

@@ -45,7 +45,7 @@ const rows = computed(() => {
   const runs = beats.position.value === 0 ? [] : beats.runs.value
   const current = beats.index.value + Number(beats.isWhatIf.value)
   const labels = beats.list.map((beat, i) => ({
-    label: i < beats.first.value ? undefined : beat.label && (beats.authorOf(beat) ?? beat.label),
+    label: i < beats.first.value ? undefined : beat.label && (beats.creditOf(beat)?.label ?? beat.label),
     color: beat.tone && colorOf(beat.tone),
   }))
   if (beats.isWhatIf.value) labels.splice(current, 0, { label: strings.whatIf, color: undefined })

@@ -1,11 +1,10 @@
-import { isolate } from '../../../shared/text-direction.ts'
-
 export const strings = {
   whatIf: 'What if',
   insteadOf: (value: string, scripted: string) => `${value} instead of ${scripted}`,
   seed: (seed: number) => `seed: ${seed}`,
   play: (beat: number, beats: number) => `Play beat ${beat} of ${beats}`,
-  volunteerIntro: (author: string) => `This network runs the code that ${isolate(author)} just wrote.`,
+  /** How a deck's caption refers to the file on disk. */
+  yourCode: 'Your code',
   finishedIntro: 'This network runs a finished version of the lab.',
   skip: 'Skip to the result',
   back: 'Back',

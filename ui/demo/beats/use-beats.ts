@@ -107,8 +107,6 @@ export function useBeats(beats: readonly ResolvedBeat[], player: Player, touch: 
   if (labBeats !== undefined) {
     labBeats.followBest(() => position.value > 0)
     watch(first, showCurrentRun, { immediate: true })
-    // Starting over restores the run that the slide opened with, which may be skipped by now.
-    watch(player.spec, ({ lab }) => lab !== undefined && first.value > 0 && showCurrentRun())
   }
 
   // A cue is stale once another window has moved to a different beat.
@@ -168,8 +166,8 @@ export function useBeats(beats: readonly ResolvedBeat[], player: Player, touch: 
   return {
     list: beats,
     first,
-    /** The volunteer whose code a beat runs, if any. */
-    authorOf: (beat: ResolvedBeat) => (beat.spec.lab === undefined ? undefined : labBeats?.author.value),
+    /** Replaces a beat's own words if it runs lab code other than the file on disk, which they call "your code". */
+    creditOf: (beat: ResolvedBeat) => (beat.spec.lab === undefined ? undefined : labBeats?.credit.value),
     position,
     index,
     current,

@@ -1,28 +1,25 @@
-<!-- Lets the presenter choose whose lab code this slide runs: their own or a volunteer's. -->
+<!-- Lets the presenter choose whose lab code this slide runs. -->
 <script setup lang="ts">
 import { useVolunteers } from './use-volunteers.ts'
 import { strings } from '../../room/strings.ts'
 
 const { lab } = defineProps<{ lab: string }>()
-const { volunteers, shown, describe, show } = useVolunteers(() => lab)
+const { volunteers, options } = useVolunteers(() => lab)
 </script>
 
 <template>
   <section class="volunteers" :aria-label="strings.volunteers.title">
     <b>{{ strings.volunteers.title }}</b>
     <div>
-      <button type="button" class="theme-button" :aria-pressed="shown === undefined" @click="show(undefined)">
-        {{ strings.volunteers.own }}
-      </button>
       <button
-        v-for="each of volunteers"
+        v-for="each of options"
         :key="each.id"
         type="button"
         class="theme-button"
-        :aria-pressed="each === shown"
-        @click="show(each.id)"
+        :aria-pressed="each.isCurrent"
+        @click="each.choose()"
       >
-        {{ describe(each) }}
+        {{ each.label }}
       </button>
     </div>
     <span v-if="volunteers.length === 0">{{ strings.volunteers.none(lab) }}</span>

@@ -5,21 +5,20 @@ import { strings } from '../../room/strings.ts'
 import { useVolunteers } from './use-volunteers.ts'
 
 const { lab } = defineProps<{ lab: string }>()
-const { volunteers, shown, describe, show } = useVolunteers(() => lab)
+const { options } = useVolunteers(() => lab)
 
 function choose(id: string, select: HTMLSelectElement): void {
-  show(id === '' ? undefined : Number(id))
+  options.value.find((each) => each.id === id)?.choose()
   // A focused list would take the clicker's arrow keys.
   select.blur()
 }
 </script>
 
 <template>
-  <label v-if="volunteers.length > 0">
+  <label v-if="options.length > 1">
     <span>{{ strings.volunteers.title }}</span>
-    <ActionSelect class="theme-button" :value="shown?.id ?? ''" @choose="choose">
-      <option value="">{{ strings.volunteers.own }}</option>
-      <option v-for="each of volunteers" :key="each.id" :value="each.id">{{ describe(each) }}</option>
+    <ActionSelect class="theme-button" :value="options.find((each) => each.isCurrent)?.id ?? ''" @choose="choose">
+      <option v-for="each of options" :key="each.id" :value="each.id">{{ each.label }}</option>
     </ActionSelect>
   </label>
 </template>

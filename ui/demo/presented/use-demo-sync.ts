@@ -80,7 +80,9 @@ export function useDemoSync(
       if (isNewBeat) clock.seek(remote.playhead)
     }
     for (const [i, player] of players.entries()) {
-      const spec = remote.specs[i]
+      // Since the state was published, a choice of code may have skipped the lab's beat or brought it back.
+      const beatSpec = beats?.current.value.spec
+      const spec = beatSpec && beatSpec.lab !== remote.specs[i]?.lab ? beatSpec : remote.specs[i]
       if (spec !== undefined && JSON.stringify(spec) !== JSON.stringify(player.spec.value)) player.show(spec, 0)
     }
     clock.speed.value = remote.speed

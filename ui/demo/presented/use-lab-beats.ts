@@ -4,13 +4,12 @@ import type { Volunteer } from '../../../stage/protocol/messages.ts'
 import { useSlide } from '../../page/host.ts'
 import type { Player } from '../../player/use-player.ts'
 import { room } from '../../room/room-state.ts'
-import { useVolunteers } from './use-volunteers.ts'
+import { useVolunteers, type CodeCredit } from './use-volunteers.ts'
 
 /** Whose code the beats of a lab's demo run. */
 export interface LabBeats {
-  /** The volunteer's name, or undefined for the presenter's own file. */
-  readonly author: Readonly<Ref<string | undefined>>
-  /** True if the audience has done the lab, and the only code to run is the empty starter. */
+  readonly credit: Readonly<Ref<CodeCredit | undefined>>
+  /** True if there's only the starter, and the session is shared or the audience has done the lab. */
   readonly areSkipped: Readonly<Ref<boolean>>
   /** Runs the best volunteer's code from now on. It stays the same while `hasStarted`, unless it fails. */
   followBest(hasStarted: () => boolean): void
@@ -21,7 +20,7 @@ const minTasksPassed = 2
 
 export function useLabBeats({ lab, problem }: Pick<Player, 'lab' | 'problem'>): LabBeats {
   const { isPresented, frontmatter } = useSlide()
-  const { volunteers, shown, nameOf, scoreOf, isChosen, select } = useVolunteers(() => lab.value)
+  const { volunteers, shown, credit, runsStarter, scoreOf, isChosen, select } = useVolunteers(() => lab.value)
   /** The volunteers whose code passed its checks, but threw or hung in this demo. */
   const failedIds = reactive(new Set<number>())
 
@@ -56,8 +55,8 @@ export function useLabBeats({ lab, problem }: Pick<Player, 'lab' | 'problem'>): 
   const hasCode = (): boolean =>
     shown.value !== undefined || isChosen.value || room.get(labEditedEntry(lab.value!)) === true
   return {
-    author: computed(() => shown.value && nameOf(shown.value)),
-    areSkipped: computed(() => frontmatter['followsLab'] === true && !hasCode()),
+    credit,
+    areSkipped: computed(() => runsStarter.value || (frontmatter['followsLab'] === true && !hasCode())),
     followBest,
   }
 }

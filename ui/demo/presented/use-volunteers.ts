@@ -1,9 +1,30 @@
 import { computed } from 'vue'
 import { codeChosenEntry, labBoardsEntry, type CodeScore } from '../../../stage/protocol/lab-board.ts'
-import { shownCodeEntry, volunteersEntry, type Volunteer } from '../../../stage/protocol/messages.ts'
+import {
+  labEntry,
+  privateLabsEntry,
+  shownCodeEntry,
+  volunteersEntry,
+  type CodeChoice,
+  type Volunteer,
+} from '../../../stage/protocol/messages.ts'
 import { strings as boardStrings } from '../../labs/board/strings.ts'
 import { strings } from '../../room/strings.ts'
 import { room } from '../../room/room-state.ts'
+
+/** An option of "Code to run". */
+export interface CodeOption {
+  readonly id: string
+  readonly label: string
+  readonly isCurrent: boolean
+  readonly choose: () => void
+}
+
+/** Says whose code runs. */
+export interface CodeCredit {
+  readonly label: string
+  readonly intro: string
+}
 
 /** Tracks the participants who have submitted code for a lab, and whose code the slides are running. */
 export function useVolunteers(lab: () => string | undefined) {
@@ -11,7 +32,11 @@ export function useVolunteers(lab: () => string | undefined) {
   const volunteers = computed(() => (room.get(volunteersEntry) ?? []).filter(({ labs }) => labs.includes(lab() ?? '')))
   const shown = computed(() => volunteers.value.find(({ id }) => id === shownCode.value[lab()!]))
   const nameOf = ({ name, number }: Volunteer): string => boardStrings.code.sender(name, number)
-  const select = (id: number | undefined): void => room.say(shownCodeEntry, { ...shownCode.value, [lab()!]: id })
+  const select = (id: CodeChoice | undefined): void => room.say(shownCodeEntry, { ...shownCode.value, [lab()!]: id })
+  const isPrivate = computed(() => room.get(privateLabsEntry) === true)
+  const isOwnShared = computed(() => typeof shownCode.value[lab()!] === 'string')
+  const author = computed(() => (isOwnShared.value ? strings.volunteers.presenter : shown.value && nameOf(shown.value)))
+  const runsStarter = computed(() => isPrivate.value && author.value === undefined)
 
   /** Only the presenter's windows know the scores. */
   function scoreOf({ number }: Volunteer): CodeScore | undefined {
@@ -19,21 +44,46 @@ export function useVolunteers(lab: () => string | undefined) {
     return board?.sentCode.find((code) => code.number === number)?.score
   }
 
+  function option(id: string, label: string, isCurrent: boolean, choice: () => CodeChoice | undefined): CodeOption {
+    const choose = (): void => {
+      room.say(codeChosenEntry(lab()!), true)
+      select(choice())
+    }
+    return { id, label, isCurrent, choose }
+  }
+
+  const options = computed((): readonly CodeOption[] => {
+    const { own, course, share, shared, shareAgain } = strings.volunteers
+    const canShare = isPrivate.value && room.get(labEntry(lab()!)) !== undefined
+    return [
+      option('', isPrivate.value ? course : own, author.value === undefined, () => undefined),
+      isOwnShared.value && option('shared', shared, true, () => shownCode.value[lab()!]),
+      canShare && option('share', isOwnShared.value ? shareAgain : share, false, () => `own ${Math.random()}`),
+      ...volunteers.value.map((each) =>
+        option(
+          String(each.id),
+          boardStrings.code.choice(nameOf(each), scoreOf(each)),
+          each === shown.value,
+          () => each.id,
+        ),
+      ),
+    ].filter((each) => each !== false)
+  })
+
   return {
     volunteers,
-    /** Undefined if the slides are running the presenter's own code. */
+    /** The volunteer whose code the slides are running, if any. */
     shown,
-    nameOf,
+    runsStarter,
+    /** Undefined if the slides are running the file on disk. */
+    credit: computed((): CodeCredit | undefined => {
+      if (author.value !== undefined) return strings.volunteers.credit(author.value)
+      return runsStarter.value ? strings.volunteers.starter : undefined
+    }),
+    options,
     scoreOf,
-    describe: (volunteer: Volunteer): string => boardStrings.code.choice(nameOf(volunteer), scoreOf(volunteer)),
-    caption: computed(() => shown.value && strings.volunteers.runs(nameOf(shown.value))),
     isChosen: computed(() => room.get(codeChosenEntry(lab() ?? '')) === true),
     /** Runs a volunteer's code until the presenter chooses other code. */
-    select,
-    /** Records the presenter's choice. */
-    show(id: number | undefined): void {
-      room.say(codeChosenEntry(lab()!), true)
-      select(id)
-    },
+    select: (id: number | undefined): void => select(id),
   }
 }

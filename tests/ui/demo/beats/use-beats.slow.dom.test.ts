@@ -2,7 +2,7 @@ import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
 import { record } from '../../../../recording/record.ts'
-import { demoEntry, labEntry } from '../../../../stage/protocol/messages.ts'
+import { demoEntry, labEntry, privateLabsEntry, shownCodeEntry } from '../../../../stage/protocol/messages.ts'
 import { mockSlide } from '../../support/host.ts'
 import { mockModules } from '../../support/mock-modules.ts'
 import { pass, pressKey } from '../../support/page.ts'
@@ -163,6 +163,33 @@ test('after the lab, Next skips the beat that would run the empty starter', asyn
   expect(page.findAll('.result')).toHaveLength(1)
   await previous()
   expect(position()).toBe('0')
+})
+
+test("follows a state that was published before its lab's beat came back, without calling it a what-if", async () => {
+  const { page, tell, caption } = await open({ beats: labBeats, protocol: 'lab' })
+  await tell(privateLabsEntry, true)
+  const state = { specs: [page.vm.player.spec.value], playhead: 0, isPlaying: false, speed: 1, beat: 0 }
+  await tell(shownCodeEntry, { '03-gossip': 'own 1' })
+  await tell(demoEntry(1), state)
+  expect(page.vm.player.spec.value.lab).toBe('03-gossip')
+  expect(caption()).toBe('This network runs code that the presenter wrote.')
+})
+
+test("follows a state that was published before its lab's beat was skipped, without running the lab", async () => {
+  const { page, tell } = await open({ beats: labBeats, protocol: 'lab' })
+  const state = { specs: [page.vm.player.spec.value], playhead: 0, isPlaying: false, speed: 1, beat: 1 }
+  await tell(privateLabsEntry, true)
+  await tell(demoEntry(1), state)
+  expect(page.vm.player.spec.value.lab).toBeUndefined()
+})
+
+test('a shared demo without a built-in beat says that it runs the starter', async () => {
+  const beats = [{ label: 'Your lab file', caption: '**Your code.** It runs.' }]
+  const { page, tell, next, caption } = await open({ beats, protocol: 'lab' })
+  await tell(privateLabsEntry, true)
+  await next(2)
+  expect(caption()).toBe('Starter code. It runs.')
+  expect(page.text()).not.toContain('Your')
 })
 
 test('leaves the slide only after the last beat has shown its result', async () => {

@@ -1,8 +1,8 @@
 import { mount } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import { ref } from 'vue'
-import { labBoardsEntry, labEditedEntry } from '../../../../stage/protocol/lab-board.ts'
-import { volunteersEntry } from '../../../../stage/protocol/messages.ts'
+import { codeChosenEntry, labBoardsEntry, labEditedEntry } from '../../../../stage/protocol/lab-board.ts'
+import { labEntry, privateLabsEntry, shownCodeEntry, volunteersEntry } from '../../../../stage/protocol/messages.ts'
 import { mockSlide } from '../../support/host.ts'
 import { settle } from '../../support/page.ts'
 import { joinRoom } from '../../support/room.ts'
@@ -11,7 +11,7 @@ const lab = '03-gossip'
 const passes = (tasksPassed: number, isBroken = false) => ({ tasksPassed, taskCount: 10, isBroken })
 
 async function open(followsLab = true) {
-  const { tell } = await joinRoom()
+  const { room, tell } = await joinRoom()
   mockSlide({ frontmatter: { followsLab } })
   const { useLabBeats } = await import('../../../../ui/demo/presented/use-lab-beats.ts')
   const { default: VolunteerSelect } = await import('../../../../ui/demo/presented/VolunteerSelect.vue')
@@ -34,8 +34,9 @@ async function open(followsLab = true) {
     await tell(labBoardsEntry, [{ lab, sentCode }])
     await settle()
   }
-  const running = (): string => (beats.areSkipped.value ? 'nothing' : (beats.author.value ?? 'own file'))
-  return { tell, send, running, problem, hasStarted, list: mount(VolunteerSelect, { props: { lab } }) }
+  const running = (): string =>
+    beats.areSkipped.value ? 'nothing' : (beats.credit.value?.label.replace(/Code by |\p{Cf}/gu, '') ?? 'own file')
+  return { room, tell, send, running, problem, hasStarted, list: mount(VolunteerSelect, { props: { lab } }) }
 }
 
 test.each([
@@ -76,4 +77,36 @@ test("the presenter's choice stays when better code arrives", async () => {
   await list.get('select').setValue('1')
   await send(passes(3), passes(6), passes(10))
   expect(running()).toBe('Volunteer 1')
+})
+
+async function openShared() {
+  const demo = await open(false)
+  await demo.tell(privateLabsEntry, true)
+  await demo.tell(labEntry(lab), 'version')
+  await demo.tell(labEditedEntry(lab), true)
+  await settle()
+  return demo
+}
+
+test("a shared demo skips the presenter's file, even if an earlier release saved it as their choice", async () => {
+  const { tell, running } = await openShared()
+  expect(running()).toBe('nothing')
+  await tell(codeChosenEntry(lab), true)
+  expect(running()).toBe('nothing')
+})
+
+test("a shared demo credits the presenter's file once they choose it, and no volunteer replaces it", async () => {
+  const { list, send, running } = await openShared()
+  expect(list.get('[value=share]').text()).toBe('My lab file (the audience can download it)')
+  await list.get('select').setValue('share')
+  await send(passes(10))
+  expect(running()).toBe('the presenter')
+})
+
+test('sharing the latest save is a new choice', async () => {
+  const { room, list } = await openShared()
+  await list.get('select').setValue('share')
+  const first = room.get(shownCodeEntry)
+  await list.get('select').setValue('share')
+  expect(room.get(shownCodeEntry)).not.toEqual(first)
 })
