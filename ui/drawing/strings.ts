@@ -65,7 +65,7 @@ export const strings = {
       flooding: 'or gossip, GossipSub, or your lab 3 code',
       gossip: 'Each node tells a few random neighbors.',
       gossipsub: 'The mesh forms before the rumor starts.',
-      lab: 'The code that you last saved in lab 3.',
+      lab: 'The Gossip class from lab 3.',
     },
     fanout: 'fanout',
   },
