@@ -5,6 +5,7 @@ import type { Store } from '../../../stage/session/store.ts'
 import type { Presented } from '../../../stage/stage-options.ts'
 import { chooseAnswers } from '../../labs/answers-choice.ts'
 import { DiskWorkspace } from '../../labs/workspace/disk-workspace.ts'
+import { StopSignals } from '../../shared/batch/stop-signals.ts'
 import type { Context } from '../../shared/context.ts'
 import { isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
@@ -133,33 +134,39 @@ async function present(context: Context, request: PresentRequest): Promise<void>
     offeredPlans: offerLecture(withStore),
     resumedPlan: request.newSession !== true && wasPresentedLast(port, lecturePlan) ? lecturePlan : undefined,
   }
-  await withStageServer(
-    context,
-    {
-      ...withStore(presentation),
-      ...offer,
-      siteUrl,
-      port,
-      entry: deck.path,
-      shared,
-      added,
-      labWorkspace,
-      answers,
-      progress: { open },
-      buildsNext: ['read', 'practice', 'phone', 'stills'],
-    },
-    async (url, stopped) => {
-      show(shared === undefined ? url : `${url}?key=${shared.key}`, 'press Ctrl+C to stop')
-      if (shared !== undefined) printSharingUrls(context, port, shared, siteUrl)
-      else if (isAdded(deck))
-        context.out.line(`To see your changes as you save them, run: npx peerlab start ${deck.id} --edit`)
-      if (!answers) context.out.line(answersNote)
-      await stopped
-    },
-  ).finally(() => sessions.forEach((session) => session.flush()))
-  if (shared === undefined) return
-  const { reportOnStop } = await import('../room/report-room.ts')
-  await reportOnStop(context, sessions)
+  // Ctrl+C arrives from both the terminal and the launcher, and the second one mustn't end the process before it saves.
+  const signals = new StopSignals()
+  try {
+    await withStageServer(
+      context,
+      {
+        ...withStore(presentation),
+        ...offer,
+        siteUrl,
+        port,
+        entry: deck.path,
+        shared,
+        added,
+        labWorkspace,
+        answers,
+        progress: { open },
+        buildsNext: ['read', 'practice', 'phone', 'stills'],
+      },
+      async (url, stopped) => {
+        show(shared === undefined ? url : `${url}?key=${shared.key}`, 'press Ctrl+C to stop')
+        if (shared !== undefined) printSharingUrls(context, port, shared, siteUrl)
+        else if (isAdded(deck))
+          context.out.line(`To see your changes as you save them, run: npx peerlab start ${deck.id} --edit`)
+        if (!answers) context.out.line(answersNote)
+        await stopped
+      },
+    ).finally(() => sessions.forEach((session) => session.flush()))
+    if (shared === undefined) return
+    const { reportOnStop } = await import('../room/report-room.ts')
+    await reportOnStop(context, sessions)
+  } finally {
+    signals.dispose()
+  }
 }
 
 /** The whole course is too long to print during a session. */

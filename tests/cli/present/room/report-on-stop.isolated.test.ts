@@ -109,6 +109,13 @@ test("the report leaves out participants' names", async () => {
   expect([...filesOf('.html'), ...filesOf('.csv')].join()).not.toContain('Ann')
 })
 
+test("a second Ctrl+C can't end the process before it has saved", async () => {
+  const before = process.listenerCount('SIGINT')
+  let whileStopping = before
+  await present(() => (whileStopping = process.listenerCount('SIGINT')))
+  expect([whileStopping, process.listenerCount('SIGINT')]).toEqual([before + 1, before])
+})
+
 test('a session in which nothing happened leaves no file', async () => {
   await present((open) => open(false))
   expect(existsSync(sessionsDir)).toBe(false)
