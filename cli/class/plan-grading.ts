@@ -138,7 +138,7 @@ export async function planGrading(
     key,
     answers,
     // A shard in a new directory doesn't know the class's columns, so `class merge` asks about them.
-    warning: checkNextTerm(earlier, term, out) ?? check.warning ?? (shard.count === 1 ? question : undefined),
+    warning: check.warning ?? (shard.count === 1 ? question : undefined) ?? checkNextTerm(earlier, term, out),
   }
 }
 

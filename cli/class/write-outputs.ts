@@ -87,8 +87,9 @@ export function writeOutputs(state: ClassState, out: string, options: OutputOpti
   ]
   const outputs = { written: [...files.keys()], fileHashes: directory.hashes, ...(listsUploads && { announced }) }
   const seenNotes = lasting.flatMap(({ isQuestion, key }) => (isQuestion ? [] : key))
-  // Any open question may be hiding a grade that the new key changes.
-  const formerKey = lasting.some(({ isQuestion }) => isQuestion) ? history.formerKey : undefined
+  // The new key may change a grade that's withheld, so we can't compare that one yet.
+  const withholdsGrades = final.messages.some(({ question }) => question !== undefined && question.grades.length > 0)
+  const formerKey = withholdsGrades ? history.formerKey : undefined
   state.storeRecords({ ...stored, history: { ...history, ...outputs, letterScales, students, seenNotes, formerKey } })
   return {
     ...final,

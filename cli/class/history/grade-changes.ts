@@ -63,8 +63,8 @@ export function askAboutKeyChange({ settings, history }: StoredTerm, rows: reado
   if (formerKey === undefined) return []
   const topic = {
     kind: 'key change',
-    text: 'These grades would change, because the key for the hidden tests has.',
-    fix: `To keep the earlier grades, grade again ${formerKey === 'none' ? 'without a key' : `with key ${formerKey}`}.`,
+    text: 'These grades differ from those that the students had before the key for the hidden tests changed.',
+    fix: `If you didn't mean to change the key, grade again ${formerKey === 'none' ? 'without a key' : `with key ${formerKey}`}.`,
     keep: 'To accept the new grades',
   }
   const previous = new Map(history.students)

@@ -9,7 +9,7 @@ export function describeHistory(term: BuiltTerm): Message[] {
   const { settings, labSubmissions, kept, renamed, departed } = term
   const notes: Message[] = []
   if (term.history.formerKey !== undefined) {
-    const change = `The key has changed from ${term.history.formerKey} to ${keyIdOf(settings)}, and the hidden tests with it.`
+    const change = `The key for the hidden tests has changed (before: ${term.history.formerKey}, now: ${keyIdOf(settings)}).`
     notes.push(note(`${change} Peerlab regrades all work, and asks before it changes a grade.`))
   }
   const absent = kept.filter(({ reason }) => reason === 'absent')

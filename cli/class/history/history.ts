@@ -22,7 +22,7 @@ export interface ClassHistory {
   /** The keys of the last run's notes, which we don't print again. */
   readonly seenNotes?: readonly string[] | undefined
   readonly announced?: Announced | undefined
-  /** The ID of the key before it changed, or `none`. It stays until a run has no questions. */
+  /** The ID of the key before it changed, or `none`. It stays until a run withholds no grade. */
   readonly formerKey?: string | undefined
 }
 

@@ -82,6 +82,15 @@ it("counts the new key's grades once they're accepted, and doesn't ask about lat
   expect(runs.byId('week')).toEqual({ ann: '10', bob: '25' })
 })
 
+it("doesn't ask about later work while a question that withholds no grade is open", async () => {
+  const runs = await gradedWith('lenient')
+  writeFiles(runs.path('week'), { 'stranger/gossip.ts': gossipWith('spread') })
+  await grade(runs, 'other')
+  writeFiles(runs.path('week'), { 'bob/gossip.ts': gossipWith('spread', 'deliver') })
+  expect(await grade(runs, 'other')).toMatchObject({ exitCode: 1 })
+  expect(runs.byId('week')).toEqual({ ann: '25', bob: '25' })
+})
+
 it("still asks about work that couldn't be graded when the key first changed", async () => {
   const runs = await gradedWith('lenient')
   await grade(runs, 'strict', {}, () => keywordGrader(() => Promise.reject(new Error('out of memory'))))
@@ -99,5 +108,5 @@ it('asks when shards that were graded with another key are merged', async () => 
 
 it('says in a dry run that the key has changed', async () => {
   const { output } = await grade(await gradedWith(), 'strict', { dryRun: true })
-  expect(output).toMatch(/The key has changed from none to [\da-f]{8}/)
+  expect(output).toMatch(/has changed \(before: none, now: [\da-f]{8}\)/)
 })
