@@ -28,7 +28,7 @@ export function recordAnswersChoice(dir: string, { answers }: { readonly answers
 /** @param requested The value of `--answers` or `--no-answers`, which overrides the workspace's record. */
 export function chooseAnswers(requested: boolean | undefined): AnswersChoice {
   const [withheldDir] = requested === undefined ? withheldDirs() : []
-  if (requested ?? withheldDir === undefined)
+  if (requested !== false && withheldDir === undefined)
     return { answers: true, note: "The hints include the tasks' answers. To leave them out, add --no-answers." }
   const reason = withheldDir === undefined ? '' : `, because you withhold them in ${withheldDir}`
   return { answers: false, note: `The hints have no answers${reason}. To include them, add --answers.` }

@@ -1,5 +1,5 @@
 /** Tests the options that decide what other people can see. The bundlers and the server are mocked. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { buildCommand } from '../../cli/commands/build.ts'
@@ -16,6 +16,7 @@ import { serializeHints } from '../../course/labs/text/page-hints.ts'
 import { reportSession } from '../../cli/present/room/report-room.ts'
 import { builtDecks } from '../../cli/present/start/build-decks.ts'
 import { presentSlides } from '../../cli/present/start/present-slides.ts'
+import { workspaceRoot } from '../../cli/shared/project.ts'
 import { writeFiles } from './support/class.ts'
 import { terminal } from './support/terminal.ts'
 import { createTempDir } from '../support/temp-dir.ts'
@@ -42,7 +43,10 @@ writeFiles(dir, {
   'built/systems.html': '',
   'built/notes.json': '["The secret"]',
 })
-beforeEach(() => void vi.mocked(builtDecks).mockResolvedValue(join(dir, 'built')))
+beforeEach(() => {
+  vi.mocked(builtDecks).mockResolvedValue(join(dir, 'built'))
+  rmSync(join(workspaceRoot, '.peerlab', 'no-answers.txt'), { force: true })
+})
 
 async function buildHasAnswers(out, ...flags) {
   await buildCommand(terminal()).parseAsync(['--out', out, ...flags], { from: 'user' })
@@ -66,6 +70,13 @@ test('a site that withholds the answers keeps them out of other sites, until it 
   expect([await buildHasAnswers(site), await buildHasAnswers(createTempDir())]).toEqual([false, false])
   await buildHasAnswers(site, '--answers')
   expect([await buildHasAnswers(site), await buildHasAnswers(createTempDir())]).toEqual([true, true])
+})
+
+test('rebuilding a site without answers from another workspace makes this one withhold them too', async () => {
+  const site = createTempDir()
+  await buildHasAnswers(site, '--no-answers')
+  recordAnswersChoice(site, { answers: true })
+  expect([await buildHasAnswers(site), await buildHasAnswers(createTempDir())]).toEqual([false, false])
 })
 
 test.each([

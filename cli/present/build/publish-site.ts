@@ -43,8 +43,8 @@ export interface SiteStep {
 /** Builds the course as static files, then prints the output directory and any files that were skipped. */
 export async function publishSite(context: Context, options: SiteOptions): Promise<void> {
   const { siteDir, withNotes, extraSteps } = options
-  const previousAnswers = existsSync(join(siteDir, noAnswersFile)) ? false : undefined
-  const { answers, note } = chooseAnswers(options.answers ?? previousAnswers)
+  const siteChoice = options.answers ?? (existsSync(join(siteDir, noAnswersFile)) ? false : undefined)
+  const { answers, note } = chooseAnswers(siteChoice)
   const urls = checkPublicUrls(options)
   checkShownSolutions(context, { isAllowed: answers || options.allowSolutions === true })
   const courseDir = findCourseDir()
@@ -68,7 +68,7 @@ export async function publishSite(context: Context, options: SiteOptions): Promi
       await addPageScript(dir)
     },
   })
-  if (options.answers !== undefined) recordAnswersChoice(siteDir, { answers })
+  if (siteChoice !== undefined) recordAnswersChoice(siteDir, { answers })
   context.out.line(`Built the site in ${siteDir}`)
   context.out.line(note)
   for (const file of editedLabFiles) context.out.line(`Published the starter code instead of your version of ${file}.`)

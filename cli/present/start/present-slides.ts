@@ -157,13 +157,15 @@ async function present(context: Context, request: PresentRequest): Promise<void>
         if (shared !== undefined) printSharingUrls(context, port, shared, siteUrl)
         else if (isAdded(deck))
           context.out.line(`To see your changes as you save them, run: npx peerlab start ${deck.id} --edit`)
-        if (!answers) context.out.line(answersNote)
+        if (shared !== undefined || !answers) context.out.line(answersNote)
         await stopped
       },
     ).finally(() => sessions.forEach((session) => session.flush()))
-    if (shared === undefined) return
+    // A session that wasn't shared needs no report, but its presenter still has to learn that it couldn't be saved.
+    const reported = [...sessions].filter((session) => shared !== undefined || session.flush() !== undefined)
+    if (reported.length === 0) return
     const { reportOnStop } = await import('../room/report-room.ts')
-    await reportOnStop(context, sessions)
+    await reportOnStop(context, reported)
   } finally {
     signals.dispose()
   }
