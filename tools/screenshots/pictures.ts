@@ -6,6 +6,8 @@ import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { examPaths } from '../../cli/class/exam/exam-paths.ts'
+import { findManifest } from '../../cli/grading/lab/manifest.ts'
+import { starterText } from '../../cli/grading/lab/starter.ts'
 import { resolvePresentation } from '../../cli/present/plan/presentation.ts'
 import { readCourse } from '../../cli/present/plan/read-course.ts'
 import { startBots } from '../../cli/present/rehearse/node-bots.ts'
@@ -96,15 +98,16 @@ export const pictures: { readonly [name: string]: TakePicture } = {
   }),
 
   lab: served(async (page, url) => {
-    const work = {
-      files: { 'gossip.ts': gossipWith('sends-back-to-the-sender') },
-      hints: {},
-      passed: ['deliver', 'spread'],
-    }
+    // Students see this picture, so its code only has what the task's rules already say.
+    const attempt = starterText(findManifest('03-gossip'), 'gossip.ts').replace(
+      '// TODO: A neighbor has sent a message.',
+      "if (message.type !== 'rumor') return\n    this.#host.report('delivered', { id: message.id, payload: message.payload })",
+    )
+    const work = { files: { 'gossip.ts': attempt }, hints: {}, passed: [] }
     await page.addInitScript(
       `if (window === top) localStorage.setItem('peerlab.practice.03-gossip', ${JSON.stringify(JSON.stringify(work))})`,
     )
-    await page.goto(`${url}practice/#03-gossip/once`)
+    await page.goto(`${url}practice/#03-gossip/deliver`)
     await page.locator('.picture-view').first().waitFor()
     await page.keyboard.press('Control+Enter')
     await page.locator('.failure-pane').waitFor()
@@ -147,8 +150,8 @@ export const pictures: { readonly [name: string]: TakePicture } = {
     execFileSync(process.execPath, [peerlab, 'class', 'grade', 'class.yaml', '--out', 'grades'], { cwd: dir })
     await page.goto(pathToFileURL(join(dir, 'grades', examPaths('midterm').sheets)).href)
     await page.addStyleTag({ content: 'body { zoom: 1.6 }' })
-    // The first three questions are one of each kind.
-    const { y } = (await page.locator('.question').nth(3).boundingBox())!
+    // The third question would quote the solution.
+    const { y } = (await page.locator('.question').nth(2).boundingBox())!
     await page.setViewportSize({ width: 1280, height: Math.floor(y) - 1 })
     return await page.screenshot()
   },
