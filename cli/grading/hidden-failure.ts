@@ -22,14 +22,15 @@ export function hiddenFailure(
   status: Status,
   { rule, property = '', publicProperties = [], hasFuzzer = false }: HiddenFacts,
 ): TaskVerdict & { readonly message: string } {
-  const label = rule && findRulePrompt(rule)?.label
+  const prompt = rule === undefined ? undefined : findRulePrompt(rule)
   const fields = {
     property: publicProperties.map(maskNumbers).find((title) => title === maskNumbers(property)),
-    rule: label ? `${label} (${rule})` : rule && maskNumbers(rule),
+    rule: prompt ? `${prompt.label} (${rule})` : rule && maskNumbers(rule),
     happened: `the public tests of "${task}" pass, but a hidden test fails, and its inputs are secret`,
+    hint: prompt?.question,
     next: hasFuzzer
-      ? `Reread the task's rules, and search for a failing run with: npx peerlab lab fuzz ${lab}`
-      : "Reread the task's rules, and test your code with other inputs, including edge cases.",
+      ? `Reread the lab's rules, and search for a failing run with: npx peerlab lab fuzz ${lab}`
+      : "Reread the lab's rules, and test your code with other inputs, including edge cases.",
   }
   const lines = Object.entries(fields).flatMap(([name, text]) => (text ? `${name.padEnd(9)} ${text}` : []))
   return { task, status, message: lines.join('\n'), isHidden: true }

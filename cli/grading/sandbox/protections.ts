@@ -77,7 +77,7 @@ const baseProtections = [
 
 const doesNotHold = [
   'a V8 or Node vulnerability that lets code escape its realm, and then share memory between nodes or read files',
-  "code that's tuned to the public tests (grade with a key to add hidden tests)",
+  "code that's tuned to the public tests, unless hidden tests ran too",
   'plagiarism (see the similarity report for a class)',
 ]
 
