@@ -210,7 +210,7 @@ export const strings = {
     inBrowser: 'In your browser, with nothing to install',
     inTerminal: 'Or in your own editor, from an empty directory',
     installPage: 'This page has the install command.',
-    installFile: 'Ask the presenter for it. It needs Node 22.13+.',
+    installFile: 'Ask the presenter, or use your class’s repository.',
     init: 'This copies the labs.',
   },
   transfer: 'Apply what you’ve learned',
