@@ -100,7 +100,7 @@ export const pictures: { readonly [name: string]: TakePicture } = {
   lab: served(async (page, url) => {
     // Students see this picture, so its code only has what the task's rules already say.
     const attempt = starterText(findManifest('03-gossip'), 'gossip.ts').replace(
-      '// TODO: A neighbor has sent a message.',
+      /\/\/.* A neighbor has sent a message\./,
       "if (message.type !== 'rumor') return\n    this.#host.report('delivered', { id: message.id, payload: message.payload })",
     )
     const work = { files: { 'gossip.ts': attempt }, hints: {}, passed: [] }
