@@ -40,8 +40,10 @@ export interface RunRecord {
 
 /** The record of a test run, with packets and reports indexed by the event that caused them. */
 export interface Evidence extends RunRecord {
-  /** The names that messages use for the first few nodes, such as `Alice`, so that diagrams can use them too. */
+  /** The names that messages use for the first few nodes, such as `Alice`, so that traces and diagrams can use them too. */
   readonly nodeNames?: readonly string[]
+  /** Roles such as `seed`, for a lab whose messages mostly use numbers. Only the trace adds them to its nodes. */
+  readonly nodeRoles?: readonly string[]
   /** The order of a diagram's columns. Nodes that aren't listed follow, by index. */
   readonly nodeOrder?: readonly number[]
   sentBy(event: number): readonly SentPacket[]

@@ -1,5 +1,5 @@
 import { plannedFaultActions } from '../framework/planned-faults.ts'
-import type { Step } from '../measures/why.ts'
+import { labelNode, type Step } from '../measures/why.ts'
 import { isIncident } from '../scenarios/incidents/index.ts'
 import { toLink, type LinkNotes } from '../scenarios/link.ts'
 import { findScenario } from '../scenarios/registry.ts'
@@ -81,14 +81,14 @@ export function toExplanation(
   { lab, isHidden, task }: { readonly lab: string; readonly isHidden?: boolean; readonly task?: string | undefined },
 ): Explanation {
   if (isHidden) return { happened: `a hidden test breaks the rule ${finding.rule ?? 'of this task'}` }
-  const { cause, why, spec, call, isChoice, isFullSize, logs } = finding
+  const { cause, spec, call, isChoice, isFullSize, logs } = finding
   const facts = {
     property: onOneLine(finding.property),
     ...(finding.condition !== undefined && { faults: onOneLine(finding.condition) }),
     expected: onOneLine(finding.expected),
     happened: onOneLine(finding.happened),
     cause: cause && onOneLine(cause),
-    why: formatChain(why).map(onOneLine).join('\n') || undefined,
+    why: formatChain(finding).map(onOneLine).join('\n') || undefined,
     console: logs && formatExcerpt(logs).map(onOneLine).join('\n'),
     debug: task === undefined || finding.kind === 'missing' ? undefined : debugCommand(lab, task),
   }
@@ -133,16 +133,16 @@ function onOneLine(text: string): string {
 }
 
 /** Omits the middle of a long chain of events. */
-function formatChain(why: Finding['why']): string[] {
-  const texts = why.map(formatStep)
+function formatChain({ why, focus }: Finding): string[] {
+  const texts = why.map((step) => formatStep(step, focus?.nodeRoles ?? focus?.nodeNames))
   return texts.length <= 8
     ? texts
     : [...texts.slice(0, 3), `          … ${texts.length - 6} more steps …`, ...texts.slice(-3)]
 }
 
-function formatStep({ time, node, text }: Step): string {
+function formatStep({ time, node, text }: Step, nodeNames: readonly string[] | undefined): string {
   const at = `${Number(time.toFixed(1))} ms`
-  return `${at.padStart(10)}  ${node < 0 ? '' : `node ${node} `}${text}`
+  return `${at.padStart(10)}  ${node < 0 ? '' : `${labelNode(node, nodeNames)} `}${text}`
 }
 
 function describeNetwork({ spec: { scenario, parameters = {}, actions = [] } }: Finding): string {

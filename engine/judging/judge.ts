@@ -2,7 +2,7 @@ import type { InvalidData, Message } from '../core/data.ts'
 import { groupBy } from '../core/group-by.ts'
 import { mean } from '../core/statistics.ts'
 import type { Trace, TracedEvent } from '../core/trace.ts'
-import { stepsTo, type Step } from '../measures/why.ts'
+import { labelNode, stepsTo, unwrap, type Step } from '../measures/why.ts'
 import type { RunSpec } from '../scenarios/run.ts'
 import { describeThrow, missingExport } from './calls.ts'
 import type { Finding, Measurement, Outcome, SubjectFactory } from './contract.ts'
@@ -129,14 +129,15 @@ export function firstFinding<E extends Evidence>(
     const found = check(evidence)
     if (found === undefined) continue
     const violation = noteLateOutput(found, evidence)
-    const { nodeNames, nodeOrder, spec } = evidence
+    const { nodeNames, nodeRoles, nodeOrder, spec } = evidence
     const measured = violation.measured ?? findExcess(violation, () => measure?.(evidence))
     const cause =
       violation.cause ?? properties.map((each) => each.suspect?.(evidence)).find((text) => text !== undefined)
     // In a run that was cut short, something that "never happened" may still have been on its way.
     const cutShort = title === withinLimits.title ? undefined : withinLimits.check(evidence)
     const why = violation.why ?? relevantStepsTo(evidence, violation.at ?? 0)
-    const columns = (nodeNames ?? nodeOrder) && { focus: { nodeNames: nodeNames ?? [], nodeOrder: nodeOrder ?? [] } }
+    const focus = { ...(nodeNames && { nodeNames }), ...(nodeRoles && { nodeRoles }), ...(nodeOrder && { nodeOrder }) }
+    const columns = Object.keys(focus).length > 0 && { focus }
     const finding = toFinding({ ...violation, cause, why, measured }, { property: title, spec, ...columns })
     return noteAddress(addNote(finding, cutShort && `Note that ${cutShort.happened}.`), evidence)
   }
@@ -159,8 +160,8 @@ function findExcess(violation: Violation, measure: () => Measurement | undefined
  * Leaves out the timers of built-in nodes. An attacker that sends on a repeating timer would otherwise fill the chain
  * with steps that have nothing to do with the student's code.
  */
-function relevantStepsTo({ trace, labNodes }: Evidence, event: number): Step[] {
-  const steps = stepsTo(trace, event)
+function relevantStepsTo({ trace, labNodes, nodeNames, nodeRoles = nodeNames }: Evidence, event: number): Step[] {
+  const steps = stepsTo(trace, event, nodeRoles)
   const chain = steps.length === 0 ? [] : trace.chain(event).filter(({ kind }) => kind !== 'control')
   const isBuiltInTimer = ({ node, kind }: TracedEvent): boolean => labNodes?.has(node) === false && kind === 'timer'
   return steps.filter((_, i) => i === steps.length - 1 || !isBuiltInTimer(chain[i]!))
@@ -217,11 +218,12 @@ async function checkCandidate<E extends Evidence>(
 }
 
 function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Evidence['failure']>): Finding {
-  const { trace, spec, nodeNames } = evidence
+  const { trace, spec, nodeNames, nodeRoles } = evidence
   if (error.name === 'MissingExport') return { ...missingExport(error), spec }
   const handled = event <= trace.length ? trace.event(event) : undefined
   const during = handled === undefined ? 'an event' : describeEvent(handled) + injectionNote(trace, event)
-  const cause = likelyCause(error, handled?.kind === 'message' ? (handled.subject as Message) : undefined)
+  const received = handled?.kind === 'message' ? unwrap(handled.subject as Message) : undefined
+  const cause = likelyCause(error, received)
   const { but, note = [] } = describeThrow(error)
   const should = `Node ${node} should handle ${handled ? nameEvent(handled) : 'every event'}`
   const focus =
@@ -229,11 +231,8 @@ function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Ev
       ? { sentence: { should, but } }
       : describeInvalidOutput(node, error.message, error.invalid)
   // An ordinary message is rarely the reason for an exception, but one that the test made up often is.
-  const isSuspect = handled?.kind === 'message' && injectionNote(trace, event) !== ''
-  const notes = [
-    error.invalid ? [] : note,
-    isSuspect ? `The incoming message was ${show(handled.subject)}.` : [],
-  ].flat()
+  const isSuspect = received !== undefined && injectionNote(trace, event) !== ''
+  const notes = [error.invalid ? [] : note, isSuspect ? `The incoming message was ${show(received)}.` : []].flat()
   const position = locateThrow(error.stack)
   return {
     kind: 'crashed',
@@ -241,12 +240,12 @@ function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Ev
     ...(position && { thrown: { ...position, message: error.message } }),
     rule: 'code/handler-throws',
     property: 'handlers never throw, regardless of their input',
-    focus: { ...focus, thrownIn: event, ...(nodeNames && { nodeNames }) },
+    focus: { ...focus, thrownIn: event, ...(nodeNames && { nodeNames }), ...(nodeRoles && { nodeRoles }) },
     ...(notes.length > 0 && { note: notes.join(' ') }),
-    expected: `node ${node} to handle ${during}`,
+    expected: `${labelNode(node, nodeNames)} to handle ${during}`,
     happened: `it threw ${error.name}: ${error.message}${position ? `, at ${position.file}:${position.line}` : ''}`,
     ...(cause !== undefined && { cause }),
-    why: [...lastMessageBeforeTimer(trace, event, node), ...relevantStepsTo(evidence, event)],
+    why: [...lastMessageBeforeTimer(evidence, event, node), ...relevantStepsTo(evidence, event)],
     spec,
   }
 }
@@ -255,11 +254,15 @@ function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Ev
  * Returns the last message that a node received before its timer handler threw. That message often causes the crash,
  * but isn't always in the timer's causal chain.
  */
-function lastMessageBeforeTimer(trace: Trace, event: number, node: number): readonly Step[] {
+function lastMessageBeforeTimer(
+  { trace, nodeNames, nodeRoles = nodeNames }: Evidence,
+  event: number,
+  node: number,
+): readonly Step[] {
   if (event > trace.length || trace.event(event).kind !== 'timer') return []
   const received = [...trace.events()].findLast(({ kind, ...each }) => kind === 'message' && each.node === node)
   const isInChain = trace.chain(event).some(({ number }) => number === received?.number)
-  return received === undefined || isInChain ? [] : stepsTo(trace, received.number).slice(-1)
+  return received === undefined || isInChain ? [] : stepsTo(trace, received.number, nodeRoles).slice(-1)
 }
 
 function describeInvalidOutput(node: number, message: string, { path, problem, undefinedField }: InvalidData): Focus {
@@ -279,7 +282,8 @@ function nameEvent({ kind, subject }: TracedEvent): string {
 }
 
 function describeEvent({ kind, subject }: TracedEvent): string {
-  if (kind === 'message') return `a message of type ${show((subject as Message).type)}: ${show(subject)}`
+  const message = kind === 'message' ? unwrap(subject as Message) : undefined
+  if (message !== undefined) return `a message of type ${show(message.type)}: ${show(message)}`
   return kind === 'timer' ? `its timer "${String(subject)}"` : `its ${kind}`
 }
 

@@ -1,10 +1,10 @@
 /** Tells a node that acted too late from one that never acted. */
-import type { Message } from '../core/data.ts'
 import type { TracedEvent } from '../core/trace.ts'
+import { unwrap } from '../measures/why.ts'
 import { labelOf } from './diagram/labels.ts'
 import type { Evidence, SentPacket } from './evidence.ts'
 import { ms } from './format.ts'
-import { fieldsOf, matchesPacket } from './queries.ts'
+import { matchesPacket } from './queries.ts'
 import { addNote, type Violation } from './violation.ts'
 
 /** A timer this short may be finishing another handler's work, while a longer one is probably an unrelated round. */
@@ -40,12 +40,7 @@ function findLateOutput({ packet, report }: Violation, event: TracedEvent, { tra
   if (cause !== undefined) return undefined
   const next = sent
     .filter((each) => each.from === event.node && each.cause >= event.number)
-    .flatMap(withEnclosed)
+    .flatMap((each) => [each, { ...each, message: unwrap(each.message) }])
     .find((each) => matchesPacket(each, { message }))
   return next && isLate(next) ? { time: next.time, action: `sent ${labelOf(next.message).label}` } : undefined
-}
-
-/** A relay's envelope has the student's message in its own `message` field. */
-function withEnclosed(packet: SentPacket): readonly SentPacket[] {
-  return [packet, { ...packet, message: fieldsOf(fieldsOf(packet.message).message) as Message }]
 }

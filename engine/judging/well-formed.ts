@@ -1,5 +1,7 @@
 /** Validates the output of student code, so that other checks don't mistake a wrong type for wrong behavior. */
+import type { Message } from '../core/data.ts'
 import { address, bytes, flag, oneOf, record, type Fields, type Shape } from '../layers/message-schema.ts'
+import { unwrap } from '../measures/why.ts'
 import type { Evidence } from './evidence.ts'
 import { ms } from './format.ts'
 import type { Property } from './property.ts'
@@ -176,14 +178,15 @@ function violationAt({ trace }: Evidence, at: number, { name, action }: OutputTe
   const { expected, happened, path, wanted, actual } = mismatch
   const { time, node, kind, subject } = trace.event(at)
   const [, field = ''] = path.split(/[.[]/)
-  const input = kind === 'message' ? ` It was handling ${show(subject)}.` : ''
+  const handled = kind === 'message' ? unwrap(subject as Message) : subject
+  const input = kind === 'message' ? ` It was handling ${show(handled)}.` : ''
   return {
     sentence: {
       should: `In node ${node}'s ${name}, \`${withoutRoot(path)}\` should be ${wanted}`,
       but: `it's ${actual}`,
     },
     // A missing field may be there under another name.
-    note: actual === 'undefined' ? `Node ${node} ${action}.` : describeCopy(subject, field, actual),
+    note: actual === 'undefined' ? `Node ${node} ${action}.` : describeCopy(handled, field, actual),
     mark: `invalid ${field || 'detail'}`,
     fields: [field],
     expected,

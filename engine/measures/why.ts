@@ -26,19 +26,19 @@ export interface SentPacket {
   readonly to: number
 }
 
-/** Describes the causal chain that ends at the given event. */
-export function stepsTo(trace: Trace, event: number): Step[] {
+/** Describes the causal chain that ends at the given event. `nodeNames` names the first few nodes, by index. */
+export function stepsTo(trace: Trace, event: number, nodeNames?: readonly string[]): Step[] {
   return event === 0 || !trace.has(event)
     ? []
     : trace
         .chain(event)
         .filter(({ kind }) => kind !== 'control')
-        .map(toStep)
+        .map((each) => toStep(each, nodeNames))
 }
 
 /** Describes one event without its causes. Returns undefined if the trace doesn't have it. */
-export function stepAt(trace: Trace, event: number): Step | undefined {
-  return event === 0 || !trace.has(event) ? undefined : toStep(trace.event(event))
+export function stepAt(trace: Trace, event: number, nodeNames?: readonly string[]): Step | undefined {
+  return event === 0 || !trace.has(event) ? undefined : toStep(trace.event(event), nodeNames)
 }
 
 /**
@@ -91,12 +91,12 @@ function explainPacketBy(trace: Trace, { cause, from, to }: SentPacket): Explana
   const sent = stepsTo(trace, cause)
   const drop = trace.drops.find((each) => each.cause === cause && each.from === from && each.to === to)
   if (drop !== undefined) {
-    const answer = `node ${from} sent ${inWords(drop.message)} to node ${to}, and it was lost: ${drop.reason}`
+    const answer = `node ${from} sent ${inWords(unwrap(drop.message))} to node ${to}, and it was lost: ${drop.reason}`
     return { answer, steps: [...sent, dropStep(drop)] }
   }
   for (const event of trace.events()) {
     if (event.kind !== 'message' || event.cause !== cause || event.peer !== from || event.node !== to) continue
-    const answer = `node ${to} got ${inWords(event.subject as Message)} from node ${from} at ${formatMs(event.time)}`
+    const answer = `node ${to} got ${inWords(unwrap(event.subject as Message))} from node ${from} at ${formatMs(event.time)}`
     return { answer, steps: stepsTo(trace, event.number) }
   }
   return { answer: `the packet from node ${from} to node ${to} is still in flight`, steps: sent }
@@ -171,10 +171,10 @@ function isPublish({ kind, subject }: TracedEvent, id: string): boolean {
   )
 }
 
-function toStep({ time, node, kind, peer, subject }: TracedEvent): Step {
+function toStep({ time, node, kind, peer, subject }: TracedEvent, nodeNames?: readonly string[]): Step {
   switch (kind) {
     case 'message':
-      return { time, node, text: `got ${inWords(subject as Message)} from node ${peer}` }
+      return { time, node, text: `got ${inWords(unwrap(subject as Message))} from ${labelNode(peer, nodeNames)}` }
     case 'command':
       return { time, node, text: `was told to ${inWords(subject as Command)}` }
     case 'timer':
@@ -191,12 +191,23 @@ function toStep({ time, node, kind, peer, subject }: TracedEvent): Step {
 }
 
 function dropStep({ time, from, to, message, reason }: TracedDrop): Step {
-  return { time, node: from, text: `sent ${inWords(message)} to node ${to}, and it was lost: ${reason}` }
+  return { time, node: from, text: `sent ${inWords(unwrap(message))} to node ${to}, and it was lost: ${reason}` }
 }
 
 function reportStep({ time, node, event, detail }: TracedReport): Step {
   const fields = typeof detail === 'object' && detail !== null && !Array.isArray(detail) ? detail : {}
   return { time, node, text: `reported ${inWords({ ...(fields as object), type: event })}` }
+}
+
+/** Returns a label such as `node 1 (Alice)`. It keeps the number, which the debugger and the console output use. */
+export function labelNode(node: number, nodeNames: readonly string[] = []): string {
+  return node in nodeNames ? `node ${node} (${nodeNames[node]})` : `node ${node}`
+}
+
+/** Returns the message inside an envelope, such as a relay's `circuit-data`, or else the message itself. */
+export function unwrap(message: Message): Message {
+  const inner = (message as { readonly message?: Partial<Message> | null }).message
+  return typeof inner?.type === 'string' ? (inner as Message) : message
 }
 
 /** Formats a message as a short summary of its type and its small fields. */

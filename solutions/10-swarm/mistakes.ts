@@ -160,7 +160,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'keeps-the-order-of-equals',
     changes: [['this.#host.random.shuffle(interested)', 'interested']],
     task: 'chance',
-    says: /unchoked node \d+, node \d+ in all \d+ rounds/,
+    says: /unchoked node \d+, node \d+ in all \d+ rounds\n.*node 1 \(seed\) started/,
   },
   {
     name: 'has-three-places',

@@ -59,7 +59,9 @@ export function locateHandler(
   const handlerOf = (step: Step): number =>
     findLast(
       (node, time, index) =>
-        node === step.node && time === step.time && stepAt(trace, events[index]!)?.text === step.text,
+        node === step.node &&
+        time === step.time &&
+        stepAt(trace, events[index]!, focus?.nodeRoles ?? focus?.nodeNames)?.text === step.text,
     )
   // The causal chain can end on a node that doesn't run the student's code, or with a step that isn't an event.
   for (const step of why.toReversed()) {

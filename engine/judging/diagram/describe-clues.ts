@@ -1,10 +1,11 @@
 /** Puts an earlier change of state, or a timer, into words. */
+import { unwrap } from '../../measures/why.ts'
 import type { Clues, HandlerClues } from '../history/investigate.ts'
 import type { HandlerCall } from '../history/node-history.ts'
 import { handlerNames } from '../subject/subject.ts'
 import { describeOrigin } from './describe-origin.ts'
 import { describeChanges, formatState } from './format-state.ts'
-import { formatClock, formatTimerTime, timerLabel, unwrap } from './labels.ts'
+import { formatClock, formatTimerTime, timerLabel } from './labels.ts'
 
 type Change = NonNullable<Clues['change']>
 

@@ -1,5 +1,6 @@
 /** Chooses the one or two parts of a node's state that bear on a fault. Each rule needs a link to it in the run. */
 import type { NodeLookup } from '../../core/substitute.ts'
+import { unwrap } from '../../measures/why.ts'
 import { capitalize, nameNode } from '../format.ts'
 import { createMatcher, isCollection } from '../history/find-item.ts'
 import { identifyItem, type HandlerClues } from '../history/investigate.ts'
@@ -11,7 +12,7 @@ import { handlerNames, type SubjectFailure } from '../subject/subject.ts'
 import { describeOrigin } from './describe-origin.ts'
 import type { HandlerState, StateRow } from './failure-diagram.ts'
 import type { Focus } from './focus.ts'
-import { formatClock, identifyFields, unwrap } from './labels.ts'
+import { formatClock, identifyFields } from './labels.ts'
 import { findHandler, isOnlyRead, type SourceFiles } from './search-source.ts'
 import {
   drawEntry,

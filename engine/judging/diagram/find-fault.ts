@@ -1,11 +1,11 @@
 import { firstDifference } from '../../core/data.ts'
 import type { TracedEvent, TracedReport } from '../../core/trace.ts'
+import { unwrap } from '../../measures/why.ts'
 import type { Finding } from '../contract.ts'
 import type { Evidence, SentPacket } from '../evidence.ts'
 import { matchesPacket } from '../queries.ts'
 import type { Effect } from '../subject/subject.ts'
 import type { Focus, PacketPattern } from './focus.ts'
-import { unwrap } from './labels.ts'
 
 /** The one thing that a sequence diagram marks. */
 export type Fault = { readonly event: TracedEvent; readonly mark: string } & (

@@ -81,6 +81,7 @@ export interface Focus extends Pointers {
   /** The event whose handler threw. */
   readonly thrownIn?: number
   readonly nodeNames?: readonly string[]
+  readonly nodeRoles?: readonly string[]
   /** A field whose declaration gets the mark, and the mark's text. */
   readonly field?: { readonly name: string; readonly note: string }
   readonly calls?: CallsFigure & { readonly position: number; readonly total: number }

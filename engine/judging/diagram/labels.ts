@@ -2,6 +2,7 @@
 import { maxAddress } from '../../core/address.ts'
 import type { Message } from '../../core/data.ts'
 import type { Millis } from '../../core/time.ts'
+import { unwrap } from '../../measures/why.ts'
 import { ms, plural } from '../format.ts'
 import { fieldsOf } from '../queries.ts'
 import { formatValue } from '../subject/show.ts'
@@ -111,12 +112,6 @@ export function identifyFields(fields: { readonly [name: string]: unknown }): It
 
 function isRecord(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value)
-}
-
-/** Returns the message inside an envelope, such as a relay's `circuit-data`, or else the message itself. */
-export function unwrap(message: Message): Message {
-  const inner = fieldsOf(message)['message']
-  return typeof fieldsOf(inner)['type'] === 'string' ? (inner as Message) : message
 }
 
 /** Describes a command or a report on one line. */

@@ -1,13 +1,14 @@
 /** Chooses the few nodes and events that explain a fault. */
 import { firstDifference, type Data } from '../../core/data.ts'
 import type { TracedEvent } from '../../core/trace.ts'
+import { unwrap } from '../../measures/why.ts'
 import type { Finding } from '../contract.ts'
 import type { Evidence, SentPacket } from '../evidence.ts'
 import type { Clues } from '../history/investigate.ts'
 import { fieldsOf } from '../queries.ts'
 import type { Fault } from './find-fault.ts'
 import type { Focus } from './focus.ts'
-import { findIdField, unwrap } from './labels.ts'
+import { findIdField } from './labels.ts'
 
 const maxNodes = 3
 export const maxRows = 8

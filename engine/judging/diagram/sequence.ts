@@ -1,6 +1,7 @@
 /** Builds message sequence diagrams. */
 import type { Message } from '../../core/data.ts'
 import type { TracedEvent, TracedReport } from '../../core/trace.ts'
+import { labelNode } from '../../measures/why.ts'
 import type { Finding } from '../contract.ts'
 import type { Evidence, SentPacket } from '../evidence.ts'
 import { nameNode, plural, who } from '../format.ts'
@@ -252,7 +253,10 @@ export function drawSteps({ why: steps, focus }: Finding): SequenceFigure {
       time: step.time,
       node,
       kind: 'action',
-      label: step.node === node || step.node < 0 ? step.text : `${who(step.node)} ${step.text}`,
+      label:
+        step.node === node || step.node < 0
+          ? step.text
+          : `${labelNode(step.node, focus?.nodeRoles ?? focus?.nodeNames)} ${step.text}`,
       skipped: position - (shown[index - 1] ?? -1) - 1,
       ...(index === shown.length - 1 && { fault: focus?.mark ?? 'check fails here' }),
     }

@@ -82,6 +82,7 @@ export function downloadEvidence(evidence: Evidence): DownloadEvidence {
   walk(context, records, () => undefined)
   return {
     ...evidence,
+    nodeRoles: ['server'],
     ...context,
     file,
     timeout,

@@ -117,7 +117,8 @@ function describeCrash(finding: Finding, { target, steps }: Script): Finding {
 }
 
 async function runScript(script: Script, delivery: Delivery, subject: SubjectFactory): Promise<Failure | undefined> {
-  const evidence = gather(toSpec(script, delivery), await subject({ together: true }), 'Libp2pNode')
+  const record = gather(toSpec(script, delivery), await subject({ together: true }), 'Libp2pNode')
+  const evidence = { ...record, nodeRoles: ['peer'] }
   const crashStep = evidence.failure === undefined ? Infinity : stepAt(evidence.run.session.simulation.now)
   const failAt = (index: number, node: number, finding: Finding, marks: Marks): Failure => {
     const steps = script.steps.slice(0, index + 1)

@@ -60,7 +60,7 @@ export function serviceEvidence(evidence: Evidence): ServiceEvidence {
     else if (request.node === report.node) request.answer ??= report
   }
   const honest = requests.filter((request) => request.isHonest && isMeasured(request))
-  return { ...evidence, workMs: values.work, requests, honest, wrongAnswer }
+  return { ...evidence, nodeRoles: ['server'], workMs: values.work, requests, honest, wrongAnswer }
 }
 
 const isMeasured = ({ time }: Request): boolean => time >= window.fromMs && time < window.untilMs

@@ -121,7 +121,7 @@ export function swarmEvidence(
       if (choices.length > 0) found.idle.push({ event, peer, outstanding: model.asked.size, choices })
     }
   }
-  return { ...evidence, slots, ...found }
+  return { ...evidence, nodeRoles: ['tracker', 'seed'], slots, ...found }
 }
 
 /** Returns the number of the last matching message that an event's node had received by that event. */

@@ -10,6 +10,7 @@ import type {
   StateSize,
   Subject,
 } from '@peerlab/engine/judging'
+import { labelNode } from '@peerlab/engine/measures'
 import { Blockchain, ChainRules, slotMs, type Block } from '@peerlab/engine/protocols'
 import { fullNodeCast, fullNodeStages } from '@peerlab/engine/scenarios'
 import type { FullNodeRole, FullNodeScript, FullNodeStage } from '@peerlab/engine/scenarios'
@@ -73,12 +74,13 @@ export function nodeEvidence(evidence: Evidence, subject?: Subject): NodeEvidenc
   const [crashAt = Infinity] = script.downtime ?? []
   return {
     ...evidence,
+    nodeRoles: ['your code', ...roles.slice(1)],
     script,
     roles,
     rules,
     inbound: received(evidence, undefined, { node: 0 }),
     outbound: sent(evidence, undefined, { node: 0 }),
-    name: (node) => (node < 0 ? who(node) : `${who(node)} (${roles[node]})`),
+    name: (node) => (node < 0 ? who(node) : labelNode(node, roles)),
     isHonest: (node) => roles[node] === 'validator' || roles[node] === 'relay',
     hadTime: (time, duration) => time + duration < Math.min(simulation.now, time <= crashAt ? crashAt : Infinity),
     inspect: () => subject?.inspect?.(0),
