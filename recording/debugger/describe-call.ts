@@ -1,4 +1,5 @@
 import { fieldsOf, type Effect } from '@peerlab/engine/judging'
+import { unwrap } from '@peerlab/engine/measures'
 import type { Moment, PacketFate } from './causality.ts'
 import type { ValueFormatter } from './format-value.ts'
 import type { HandlerCall } from './replay.ts'
@@ -29,7 +30,7 @@ export function titleOf({ input }: HandlerCall, format: ValueFormatter): string 
     case 'command':
       return `command ${describeMessage(input.command, format)}`
     case 'message':
-      return `${describeMessage(input.message, format)} from ${format.address(input.from)}`
+      return `${describeMessage(unwrap(input.message), format)} from ${format.address(input.from)}`
     case 'timer':
       return `timer ${format.data(input.name, 60)}`
   }
