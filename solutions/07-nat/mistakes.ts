@@ -443,7 +443,7 @@ export const mistakes: readonly Mistake[] = [
     name: 'gives-up-for-good',
     changes: [['    this.#hasGivenUp = false\n', '']],
     task: 'fallback',
-    says: /never sent a probe|and none did/,
+    says: /never sent a probe on this circuit\. This is Alice's second circuit\. On the first, it reported 'relayed'/,
   },
   {
     name: 'repeats-after-giving-up',

@@ -1,6 +1,6 @@
-/** Checks for runs in which Alice dials Bob many times, with enough time between dials for hole punching to finish. */
+/** Checks for runs in which Alice dials Bob again, with enough time between dials for hole punching to finish. */
 import type { TracedReport } from '@peerlab/engine'
-import { brokenRule, ms, plural, show } from '@peerlab/engine/judging'
+import { addNote, brokenRule, ms, plural, show } from '@peerlab/engine/judging'
 import { alice, bob, nodeLabel, peers, relay, type PunchProperty } from './evidence.ts'
 
 /** Returns the reports between the start of circuit `index` and the start of the next one. */
@@ -8,6 +8,24 @@ function during(reports: readonly TracedReport[], circuits: readonly TracedRepor
   const start = circuits[index]!.cause
   const end = circuits[index + 1]?.cause ?? Infinity
   return reports.filter(({ cause }) => cause >= start && cause < end)
+}
+
+/** Says that a failure came after an earlier circuit, whose state the peer may have kept. */
+export function notingCircuit(property: PunchProperty): PunchProperty {
+  return {
+    ...property,
+    check(evidence) {
+      const found = property.check(evidence)
+      if (found?.at === undefined) return found
+      const { node } = evidence.trace.event(found.at)
+      const circuits = evidence.reportsOf(node, 'circuit').filter(({ cause }) => cause <= found.at!)
+      if (circuits.length < 2) return found
+      const outcomes = ['direct', 'relayed'].flatMap((name) => during(evidence.reportsOf(node, name), circuits, 0))
+      const first = outcomes[0] ? ` On the first, it reported '${outcomes[0].event}'.` : ''
+      const circuit = circuits.length === 2 ? 'second circuit' : `circuit number ${circuits.length}`
+      return addNote(found, `This is ${nodeLabel(node)}'s ${circuit}.${first}`)
+    },
+  }
 }
 
 /** @param outcome the report that the run's NATs must lead to */

@@ -1,7 +1,7 @@
 /** Finds the facts that tell apart bugs with the same symptom. */
 import { whole, type Millis } from '@peerlab/engine'
-import { ms, show, type SentPacket, type RuleFacts } from '@peerlab/engine/judging'
-import type { PunchEvidence, PunchFields } from './evidence.ts'
+import { fieldsOf, ms, show, type SentPacket, type RuleFacts } from '@peerlab/engine/judging'
+import { nodeLabel, type PunchEvidence, type PunchFields } from './evidence.ts'
 
 /** Says which field of the handshake a wrong token or nonce is equal to. */
 export function nameSecret({ circuitSent, tokensOf }: PunchEvidence, node: number, value: unknown): string {
@@ -10,6 +10,23 @@ export function nameSecret({ circuitSent, tokensOf }: PunchEvidence, node: numbe
   if (circuitSent.some(({ message }) => message.token === value)) return "the other peer's token"
   const isNonce = circuitSent.some(({ from, message }) => from !== node && message.nonce === value)
   return isNonce ? 'the nonce' : show(value)
+}
+
+/** Returns the packet that closed a peer's latest circuit, if it was sent before the event `until`. */
+export function findClose(
+  { trace, sent, reportsOf }: PunchEvidence,
+  node: number,
+  until: number,
+): SentPacket | undefined {
+  const opened = reportsOf(node, 'circuit').findLast(({ cause }) => cause < until)
+  const { circuit } = fieldsOf(opened && trace.event(opened.cause).subject)
+  return sent.find(
+    ({ message, cause }) => cause < until && message.type === 'circuit-close' && fieldsOf(message).circuit === circuit,
+  )
+}
+
+export function describeClose({ from, time }: SentPacket): string {
+  return `${nodeLabel(from)} closed the circuit at ${ms(time)}`
 }
 
 /** The packet or report from which a delay is counted. */

@@ -1,8 +1,9 @@
 /** Finds the step at which hole punching went wrong. */
-import { address, listOf, shapeOf, whole } from '@peerlab/engine'
-import { brokenRule, plural, wellFormed, type Violation } from '@peerlab/engine/judging'
-import { nameSecret } from './diagnosis.ts'
-import { alice, bob, nodeLabel, other, type PunchEvidence } from './evidence.ts'
+import { address, listOf, shapeOf, whole, type TracedEvent } from '@peerlab/engine'
+import { brokenRule, fieldsOf, plural, wellFormed, type Violation } from '@peerlab/engine/judging'
+import { stepsTo } from '@peerlab/engine/measures'
+import { describeClose, findClose, nameSecret } from './diagnosis.ts'
+import { alice, bob, nodeLabel, other, relay, type PunchEvidence } from './evidence.ts'
 import { findMissedRetry } from './failed-retry.ts'
 
 const secret = shapeOf<number>('a number', Number.isFinite)
@@ -38,9 +39,12 @@ export function describeProbeToken(evidence: PunchEvidence, probe: PunchEvidence
   })
 }
 
-/** Describes how far a peer that never reported 'direct' got. */
+/** Describes how far a peer that never reported 'direct' got on its latest circuit. */
 export function describeFailedPunch(evidence: PunchEvidence, node: number): Violation {
-  const { arrivals, probes, tokensOf, circuitReceived } = evidence
+  const { tokensOf, circuitReceived } = evidence
+  const redial = evidence.reportsOf(node, 'circuit').slice(1).at(-1)?.cause ?? 0
+  const arrivals = evidence.arrivals.filter(({ number }) => number >= redial)
+  const probes = evidence.probes.filter(({ cause }) => cause >= redial)
   const peer = other(node)
   const arrived = (at: number, type: string) =>
     arrivals.filter((each) => each.node === at && each.peer === other(at) && each.subject.type === type)
@@ -60,7 +64,7 @@ export function describeFailedPunch(evidence: PunchEvidence, node: number): Viol
       findMissedRetry(evidence, bob) ??
       brokenRule('nat/never-probes', {
         should: `${nodeLabel(node)} should finish the exchange and probe ${nodeLabel(peer)}`,
-        but: 'it never sent a probe',
+        but: `it never sent a probe${redial > 0 ? ' on this circuit' : ''}`,
         at: circuitReceived.findLast(({ event }) => event.node === node)?.event.number,
         packet: { to: peer, message: 'probe' },
         fields: ['nonce'],
@@ -89,5 +93,36 @@ export function describeFailedPunch(evidence: PunchEvidence, node: number): Viol
     at: marked.cause,
     packet: marked,
     mark: delivered === 0 ? 'never arrived' : 'no valid reply',
+  })
+}
+
+/**
+ * The provided code can't relay a payload once the circuit is closed, so look for that before blaming it.
+ *
+ * @param until the event in which the payload arrived, or else `say` itself
+ */
+export function findClosedCircuit(evidence: PunchEvidence, say: TracedEvent, until: number): Violation | undefined {
+  const { trace, reportsOf, nodeNames } = evidence
+  const close = findClose(evidence, say.node, until)
+  if (close === undefined) return undefined
+  const notice = [...trace.events()].find(
+    ({ node, number, subject }) =>
+      node === say.node && number > close.cause && number < until && fieldsOf(subject).type === 'circuit-close',
+  )
+  const opened = reportsOf(say.node, 'circuit').findLast(({ cause }) => cause < until)!.cause
+  const isConnected = (node: number): boolean => reportsOf(node, 'direct').some(({ cause }) => cause > opened)
+  const punch = isConnected(other(say.node)) && !isConnected(say.node) && describeFailedPunch(evidence, say.node)
+  const name = nodeLabel(say.node)
+  const closing = stepsTo(trace, notice?.number ?? close.cause, nodeNames).slice(notice ? -3 : -1)
+  return brokenRule('nat/deliver-payload', {
+    should: `${name} should have a direct path or an open circuit for its data`,
+    but: `${describeClose(close)}, ${close.from === say.node ? 'without connecting' : `and ${name} hadn't connected`} directly`,
+    cause: punch ? `${punch.expected}, but ${punch.sentence!.but}.` : undefined,
+    at: until,
+    why: [...closing, ...stepsTo(trace, until, nodeNames)].toSorted((a, b) => a.time - b.time),
+    related: [close.cause, notice?.cause, notice?.number],
+    nodes: [relay],
+    mark: 'no path',
+    state: ['direct'],
   })
 }

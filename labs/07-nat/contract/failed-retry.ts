@@ -1,6 +1,6 @@
 /** Explains a punch-connect that the listener didn't repeat on schedule. */
 import { brokenRule, ms, show, type Violation, type RuleFacts } from '@peerlab/engine/judging'
-import { locateDelay, locateOverdue } from './diagnosis.ts'
+import { describeClose, findClose, locateDelay, locateOverdue } from './diagnosis.ts'
 import { nodeLabel, relay, type PunchEvidence, type SentCircuitMessage } from './evidence.ts'
 
 export function listConnects({ circuitSent }: PunchEvidence, node: number): SentCircuitMessage[] {
@@ -46,7 +46,10 @@ function diagnoseAttempts(evidence: PunchEvidence, listener: number): RuleFacts 
       mark: 'same attempt',
       method: null,
     }
-  return { should, ...overdue, packet: { to: relay, message: { type: 'punch-connect', attempt } } }
+  // The relay client drops a message for a closed circuit, so the timer's handler may be right.
+  const close = findClose(evidence, listener, overdue.at! + 1)
+  const closed = close && { but: describeClose(close), related: [close.cause], method: null }
+  return { should, ...overdue, ...closed, packet: { to: relay, message: { type: 'punch-connect', attempt } } }
 }
 
 /** Attempts that start late run past a fallback timer that's correct, so look for one before blaming that timer. */

@@ -3,6 +3,7 @@ import { brokenRule, fieldsOf, ms, show } from '@peerlab/engine/judging'
 import { describeDefect, locateOverdue } from './diagnosis.ts'
 import { bob, isPeer, other, peers, relay, nodeLabel, type PunchEvidence, type PunchProperty } from './evidence.ts'
 import { describeMissedKeepAlive, findExtraKeepAlive } from './failed-keep-alive.ts'
+import { findClosedCircuit } from './failed-punch.ts'
 import { describeMissedRetransmission, describeWrongAttempts, findLateAttempt, listConnects } from './failed-retry.ts'
 
 /** Retries matter because both NATs and relays can drop packets. */
@@ -157,7 +158,8 @@ export const retransmitsConnect: PunchProperty = {
 /** Payloads must be delivered at every stage, both before and after the peers connect directly. */
 export const deliversPayloads: PunchProperty = {
   title: 'talk messages are delivered directly if possible, and through the relay otherwise',
-  check({ trace, arrivals, circuitReceived, reportsOf, sentBy, run }) {
+  check(evidence) {
+    const { trace, arrivals, circuitReceived, reportsOf, sentBy, run } = evidence
     const commands = [...trace.events()].filter(
       ({ kind, node, subject }) => kind === 'command' && isPeer(node) && fieldsOf(subject).type === 'say',
     )
@@ -180,6 +182,9 @@ export const deliversPayloads: PunchProperty = {
         trace.chain(each.number).some((step) => step.number === number),
       )
       const isSentDirectly = packet !== undefined && packet.to !== relay
+      const needsCircuit = !isDirect && !isSentDirectly && heard === undefined
+      const closed = needsCircuit && findClosedCircuit(evidence, trace.event(number), arrival?.number ?? number)
+      if (closed) return closed
       const isSenderAtFault = arrival === undefined || isSentDirectly !== isDirect
       const path = isDirect ? 'directly' : 'through the relay'
       const sent = packet === undefined ? 'nothing' : isSentDirectly ? 'it directly' : 'it to the relay'

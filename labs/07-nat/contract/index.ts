@@ -10,7 +10,7 @@ import {
 } from '@peerlab/engine/judging'
 import { HolePunch } from '@peerlab/engine/protocols'
 import { checkAddresses, checkProbeSources } from './advertised-addresses.ts'
-import { neverReusesSecrets, punchesOnEveryCircuit } from './circuit-properties.ts'
+import { neverReusesSecrets, notingCircuit, punchesOnEveryCircuit } from './circuit-properties.ts'
 import {
   alice,
   bob,
@@ -110,9 +110,12 @@ export const contract = labContract<PunchEvidence>({
       ...sinceRevision(2, draw, [
         {
           spec: redialAfterRestart(draw),
-          properties: [listenerSendsConnect, advertisesOwnToken, usesFreshSecrets, neverReusesSecrets],
+          properties: [notingCircuit(listenerSendsConnect), advertisesOwnToken, usesFreshSecrets, neverReusesSecrets],
         },
-        { spec: redialWhileConnected(draw), properties: [listenerSendsConnect, advertisesPublicEndpoint] },
+        {
+          spec: redialWhileConnected(draw),
+          properties: [listenerSendsConnect, advertisesPublicEndpoint].map(notingCircuit),
+        },
       ]),
     ],
     moment: [
@@ -193,7 +196,9 @@ export const contract = labContract<PunchEvidence>({
         },
         {
           spec: redialWhileConnected(draw),
-          properties: [listenerSendsConnect, connectsDirectly, stopsPunchingWhenConnected, deliversPayloads],
+          properties: [listenerSendsConnect, connectsDirectly, stopsPunchingWhenConnected, deliversPayloads].map(
+            notingCircuit,
+          ),
         },
       ]),
       ...sinceRevision(2, draw, [
@@ -206,7 +211,7 @@ export const contract = labContract<PunchEvidence>({
         ]),
         // The first circuit's only punch-sync is lost.
         withOptions({ attempts: 1, attemptDuration: 1000 }, [
-          { spec: redialAfterFailure(draw, { relayLoses: 3 }), properties: [connectsDirectly] },
+          { spec: redialAfterFailure(draw, { relayLoses: 3 }), properties: [notingCircuit(connectsDirectly)] },
         ]),
       ]),
     ],
