@@ -114,6 +114,8 @@ export interface Finding {
   readonly spec: RunSpec
   /** Set if the student's code only chose the run's parameters and doesn't execute during the run. */
   readonly isChoice?: true
+  /** Set if the student hasn't started the task, and no later task depends on it. */
+  readonly isUnstarted?: true
   /** Set if we didn't look for a smaller run. */
   readonly isFullSize?: true
   /** Set if the run's zero-delay timers were merged into the events that set them, which renumbers its events. */

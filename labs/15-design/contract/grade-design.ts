@@ -35,10 +35,10 @@ export class NoDesign extends Error {
   }
 }
 
-function invalidDesign(rule: string, facts: RuleFacts): NoDesign {
+function invalidDesign(rule: string, facts: RuleFacts, flags?: Pick<Finding, 'isUnstarted'>): NoDesign {
   return new NoDesign(
     `${facts.should}, but ${facts.but}. ${facts.note ?? ''}`.trim(),
-    toFinding(brokenRule(rule, facts), { property: allowedDesign }),
+    toFinding(brokenRule(rule, facts), { property: allowedDesign, ...flags }),
   )
 }
 
@@ -104,12 +104,12 @@ function chosenParameters(brief: Brief, code: Pick<Subject, 'call'>): { readonly
     )
   }
   const should = `design('${id}') should return ${wanted}`
-  if (typeof reply.value !== 'string' || reply.value.trim() === '') {
-    throw invalidDesign('design/no-link', {
-      should,
-      but: `it returned ${show(reply.value)}`,
-      note: `Start from ${startLink(brief)}`,
-    })
+  const note = `Start from ${startLink(brief)}`
+  if (typeof reply.value !== 'string')
+    throw invalidDesign('design/no-link', { should, but: `it returned ${show(reply.value)}`, note })
+  if (reply.value.trim() === '') {
+    const facts = { should: 'Each brief should have a design', but: `${id} isn't started`, note }
+    throw invalidDesign('design/no-link', facts, { isUnstarted: true })
   }
   const { spec } = parseDesignLink(reply.value, should)
   if (spec.scenario !== scenario)

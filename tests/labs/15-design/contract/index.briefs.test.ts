@@ -49,3 +49,8 @@ test('the preview of a design has the same numbers as its public check', async (
     await gradeDesign(brief, publicDraw.seeds('prices', 3), async () => code),
   )
 })
+
+test("a brief with an empty link fails as one that isn't started", async () => {
+  const { finding } = await gradeDesign(briefs[0]!, [5], async () => new LocalSubject({ design: () => ' ' }))
+  expect(finding).toMatchObject({ isUnstarted: true, happened: expect.stringContaining("valley isn't started") })
+})
