@@ -1,13 +1,13 @@
 <!-- A brief's limits, and controls that write its design into the student's file. The slot has the Check button. -->
 <script setup lang="ts">
-import { findScenario, type Parameter } from '@peerlab/engine'
+import { findScenario } from '@peerlab/engine'
 import { computed } from 'vue'
 import type { Brief } from '../../../labs/15-design/contract/briefs.ts'
-import type { SliderRange } from '../../../recording/controls.ts'
 import DemoControl from '../../../ui/demo/DemoControl.vue'
 import { useWorkerAnswer } from '../checks/use-worker-answer.ts'
 import { strings as pageStrings } from '../strings.ts'
 import type { LabWork } from '../use-work.ts'
+import { sliderRange } from './design-scene.ts'
 import { readSettings, writeSettings, type Settings } from './design-source.ts'
 import DesignLimits from './DesignLimits.vue'
 import { strings } from './strings.ts'
@@ -15,24 +15,15 @@ import { strings } from './strings.ts'
 const { brief, file, labWork } = defineProps<{ brief: Brief; file: string; labWork: LabWork }>()
 defineEmits<{ editFile: [] }>()
 
-const timeStepMs = 100
-const maxTimeMs = 60_000
-
 const { work, code, compileProblem, notice, isSaved, change } = labWork
 const { parameters } = findScenario(brief.scenario)
+const ranges = new Map(brief.free.map((name) => [name, sliderRange(brief, name)]))
 const settings = computed(() => readSettings(work.value.files[file]!, brief))
 const { answer, problem, isRunning } = useWorkerAnswer(
   'design',
   () => code.value && { code: code.value, tasks: [brief.id] },
 )
 const trouble = computed(() => compileProblem.value ?? problem.value ?? answer.value?.problem)
-
-/** Every setting that isn't an integer is a time, and its full range would make the slider too coarse. */
-function sliderRange(parameter: Parameter): SliderRange {
-  if (parameter.type !== 'number') return {}
-  const min = Math.ceil(parameter.min / timeStepMs) * timeStepMs
-  return { min, max: Math.min(parameter.max, maxTimeMs), step: timeStepMs }
-}
 
 function choose(changed: Settings): void {
   const { files } = work.value
@@ -69,7 +60,7 @@ defineExpose({
           <DemoControl
             :name="name"
             :parameter="parameters[name]!"
-            :range="sliderRange(parameters[name]!)"
+            :range="ranges.get(name)!"
             :value="settings[name] ?? parameters[name]!.default"
             @change="choose({ [name]: $event })"
           />

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { sliderRange } from '../../../../apps/practice/design/design-scene.ts'
 import { readSettings, writeSettings } from '../../../../apps/practice/design/design-source.ts'
 import { briefs } from '../../../../labs/15-design/contract/briefs.ts'
 
@@ -13,4 +14,8 @@ test("writes the settings that differ from the defaults into one brief's link, a
 
 test.each(['choose()', "'not a link'", "'peerlab:churn?seed=1'"])('offers no settings for %s', (value) => {
   expect(readSettings(fileWith(value), valley)).toBeUndefined()
+})
+
+test('a slider ends at the highest value that the scenario accepts for the brief', () => {
+  expect(['degree', 'fanout'].map((name) => sliderRange(valley, name).max)).toEqual([59, 64])
 })
