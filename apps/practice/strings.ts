@@ -206,6 +206,8 @@ export const strings = {
     working: (task: string | undefined) => (task === undefined ? 'Checking…' : `Checking ${task}…`),
     passes: (index: number) => `Task ${index + 1} passes`,
     failed: 'Check failed',
+    unstarted: (tasks: readonly string[]): string =>
+      `${new Intl.ListFormat('en').format(tasks)} ${tasks.length === 1 ? 'isn’t' : 'aren’t'} started.`,
     otherFailed: (index: number, task: string) => `Task ${index + 1} (${task}) fails`,
     doesNotCompile: 'Couldn’t compile your file',
     compileError: ({ file, line, message }: CompileError) =>

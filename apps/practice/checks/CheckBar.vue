@@ -10,7 +10,7 @@ import type { TaskCheck } from './use-task-check.ts'
 const { checks } = defineProps<{ checks: TaskCheck; index: number; isLast: boolean }>()
 defineEmits<{ proceed: [] }>()
 
-const { isCompiling, isRunning, current, passes, measured, failure, printed } = checks
+const { isCompiling, isRunning, current, passes, measured, unstarted, failure, printed } = checks
 const shortcut = /Mac|iP/.test(navigator.platform) ? '⌘ Enter' : 'Ctrl+Enter'
 </script>
 
@@ -24,6 +24,7 @@ const shortcut = /Mac|iP/.test(navigator.platform) ? '⌘ Enter' : 'Ctrl+Enter'
           <span v-for="{ name, value, limit } of measured" :key="name" class="soft">
             {{ strings.checks.measured(name, value, limit) }}
           </span>
+          <span v-if="unstarted.length > 0">{{ strings.checks.unstarted(unstarted) }}</span>
         </span>
         <span v-else-if="failure" class="unseen"
           ><CodeText :text="`${failure.heading}. ${sentenceOf(failure)}`"

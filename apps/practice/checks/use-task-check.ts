@@ -65,13 +65,22 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     return { task: checkedTask, rule: checks.current.value === undefined ? compileRule : timeoutRule }
   }
 
+  /** The skipped tasks that don't keep the student from moving on. */
+  const unstarted = computed(() =>
+    tasksSoFar.value.filter((id) => {
+      const each = verdicts.get(id)
+      return each?.status === 'failed' && each.finding.isUnstarted
+    }),
+  )
+
   /** A task that the student broke comes first, but one that they skipped mustn't hide the current task's failure. */
   const failing = computed(() => {
     const own = verdict.value?.status === 'passed' ? undefined : verdict.value
     // An exception in new code often fails every task, so naming an earlier one would mislead.
     if (checkedStep.value !== step.value || own?.status === 'crashed') return own
     const failures = tasksSoFar.value.filter((id) => failed.value.includes(id)).flatMap((id) => verdicts.get(id) ?? [])
-    return failures.find(({ task }) => everPassed.has(task)) ?? own ?? (isRunning.value ? undefined : failures[0])
+    const started = failures.find(({ task }) => !unstarted.value.includes(task))
+    return failures.find(({ task }) => everPassed.has(task)) ?? own ?? (isRunning.value ? undefined : started)
   })
 
   function headingFor(task: string | undefined): string {
@@ -113,6 +122,7 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     failure,
     outcome,
     measured,
+    unstarted,
     passes: computed(() => measured.value !== undefined),
     isOutdated: computed(() => isOutdated.value && refusal.value === undefined),
   }

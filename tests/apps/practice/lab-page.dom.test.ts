@@ -107,6 +107,14 @@ test("marks the current task's failure in the editor, even if the student skippe
   expect(page.get('.cm-event-error').attributes('data-note')).toBe('Forgot to receive')
 })
 
+test("offers the next step, and names a skipped task that isn't started", async () => {
+  const { page, graders } = await open('receive')
+  await proceed(page)
+  await graders[0].say({ kind: 'verdict', verdict: { task: 'send', status: 'failed', finding: { isUnstarted: true } } })
+  await finishCheck(graders[0], { receive: 'passed' })
+  expect(textOf(page.get('.check-bar'))).toMatch(/send isn’t started.*results/is)
+})
+
 test.each(['Enter', 's'])('Ctrl+%s runs the checks', async (key) => {
   const { graders } = await open()
   dispatchEvent(new KeyboardEvent('keydown', { key, ctrlKey: true }))

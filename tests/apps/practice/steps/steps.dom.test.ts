@@ -147,6 +147,7 @@ test.each([
     passes: ref(passes),
     current: ref('send'),
     measured: ref([{ name: 'copies', value: 3, limit: 4 }]),
+    unstarted: ref([]),
   }
   const bar = mount(CheckBar, { props: { checks, index: 1, isLast }, slots: { default: () => 'Saved' } })
   expect(textOf(bar.get('.status'))).toBe(status)
