@@ -84,7 +84,7 @@ const hasOpenPrediction = computed(() =>
       <slot />
       <NextSteps :lab="lab" :is-secondary="offersCheck" />
       <p class="links">
-        <button v-if="!postmortem" type="button" class="text-link" @click="drawer.open('questions')">
+        <button v-if="lab.graded && !postmortem" type="button" class="text-link" @click="drawer.open('questions')">
           {{ strings.results.questions }}
         </button>
         <a v-if="openTask >= 0" class="text-link" :href="linkTo(lab, openTask)">{{ strings.results.stretch }}</a>

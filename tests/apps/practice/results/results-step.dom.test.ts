@@ -120,6 +120,11 @@ test("makes the wire lab's live run the next step", async () => {
   )
 })
 
+test.each([true, false])('offers questions only in a graded lab (graded: %s)', async (graded) => {
+  const { page } = await open(['send', 'relay'], { lab: { ...labs[2], graded } })
+  expect(page.text().includes(strings.results.questions)).toBe(graded)
+})
+
 const changed = { tasks: ['relay', 'tune'], reason: 'changed' }
 
 test.each([
