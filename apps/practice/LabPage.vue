@@ -341,7 +341,7 @@ defineExpose({ flush: labWork.flush })
         :class="[isDrawerWide ? 'whole' : 'right', { 'is-covered': isDrawerParked }]"
         v-bind="{ drawer, source }"
       >
-        <ApiReference v-if="drawer.name.value === 'api'" :member="drawer.member.value" />
+        <ApiReference v-if="drawer.name.value === 'api'" :lab="lab.id" :member="drawer.member.value" />
         <LabReadme v-if="task && drawer.name.value === 'details'" :lab="lab.id" :html="details" />
         <!-- These stay mounted so that they keep the student's settings, answers, and connection. -->
         <LabReadme v-show="drawer.name.value === 'explore'" :lab="lab.id" :html="lab.text.outro" />

@@ -30,7 +30,9 @@ export interface Storage {
   get(key: string): Data | undefined
   /** Stores a copy of `value`, replacing any previous value. Declare its shape with `type`, not `interface`. */
   set(key: string, value: Data): void
+  /** Removes the value, if there is one. */
   delete(key: string): void
+  /** Returns the keys of all stored values. */
   keys(): string[]
 }
 

@@ -23,7 +23,9 @@ export type IndexedPieces = Iterable<readonly [index: number, piece: Uint8Array]
  * as Backblaze's JavaReedSolomon and klauspost/reedsolomon, so the pieces are identical to theirs.
  */
 export class ErasureCode {
+  /** The number of pieces required to recover the data. */
   readonly needed: number
+  /** The number of pieces that `encode` produces. */
   readonly total: number
 
   constructor({ needed, total }: ErasureCodeOptions) {

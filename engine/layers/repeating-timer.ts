@@ -15,6 +15,7 @@ import { maxMillis, type Millis } from '../core/time.ts'
  */
 export type Timing = 'rounds' | 'periodic' | 'poisson'
 
+/** Options for {@link RepeatingTimer}. */
 export interface RepeatingTimerOptions {
   /** The mean time between ticks in milliseconds. It must be positive. */
   readonly period: Millis

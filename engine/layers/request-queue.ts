@@ -34,6 +34,7 @@ export function isServiceRequest(message: Message): message is ServiceRequest {
   return message.type === 'request' && Number.isSafeInteger((message as ServiceRequest).number)
 }
 
+/** Whether a message is a valid part of a request, with `part` from 1 to `of`. */
 export function isRequestPart(message: Message): message is RequestPart {
   const { type, number, part, of } = message as RequestPart
   return type === 'part' && [number, part, of].every(Number.isSafeInteger) && part >= 1 && part <= of

@@ -38,6 +38,7 @@ export interface QuorumSize {
   readonly quorum: number
 }
 
+/** The group that a replica belongs to. */
 export type ReplicaGroup = {
   /** All replicas, including this one, in leader rotation order. Every replica must use the same list. */
   readonly replicas: readonly Address[]

@@ -51,6 +51,7 @@ export type GossipMessage = Rumor | Have | Want
 /** A node forgets the oldest rumor beyond this many, and would accept it again. */
 const maxRumors = 10_000
 
+/** Spreads messages to every node by forwarding them to neighbors, as in lab 03. */
 export class Gossip implements Protocol<GossipMessage, Publish> {
   readonly #host: Host<GossipMessage>
   readonly #options: GossipOptions

@@ -127,6 +127,7 @@ export class RelayClient {
     return true
   }
 
+  /** Closes a circuit for both peers, so neither can send over it anymore. Does nothing if it's already closed. */
   close({ number }: Circuit): void {
     if (!this.#removeCircuit(number)) return
     this.#host.send(this.#options.relay, { type: 'circuit-close', circuit: number })

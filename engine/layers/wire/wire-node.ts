@@ -11,6 +11,7 @@ import { Pipe, ProtocolViolation } from './pipe.ts'
 /** Whether a node runs the whole stack, only its Yamux session, or only the function that a command names. */
 export type WireLayer = 'stack' | 'session' | 'function'
 
+/** Options for {@link WireNode}. */
 export type WireNodeOptions = {
   readonly layer: WireLayer
   readonly local: LocalPeer

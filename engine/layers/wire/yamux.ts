@@ -7,6 +7,7 @@ export const headerBytes = 12
 /** The credit with which each direction of a stream starts, in bytes. */
 export const initialWindow = 262_144
 
+/** A decoded Yamux frame: the fields of its header, and its body. */
 export type YamuxFrame = {
   /** 0 is DATA, 1 WINDOW_UPDATE, 2 PING, and 3 GO_AWAY. */
   readonly type: number

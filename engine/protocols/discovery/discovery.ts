@@ -31,6 +31,7 @@ interface Connection {
   isServed: boolean
 }
 
+/** Finds peers through bootnodes and address exchange, as in lab 02. */
 export class Discovery implements Protocol<DiscoveryMessage> {
   readonly #host: Host<DiscoveryMessage>
   readonly #options: Required<DiscoveryOptions>

@@ -26,6 +26,7 @@ export class Blockchain {
     return this.#bestIds.at(-1)!
   }
 
+  /** The number of blocks on the best chain, not counting the genesis. */
   get height(): number {
     return this.#bestIds.length - 1
   }
@@ -45,6 +46,7 @@ export class Blockchain {
     return this.#blocks.get(id)
   }
 
+  /** Whether the block with this ID is on the best chain. */
   isOnBest(id: string): boolean {
     return this.#bestIds[this.#heightOf(id)] === id
   }

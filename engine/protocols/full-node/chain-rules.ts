@@ -6,6 +6,7 @@ import type { Validity } from '../gossipsub/parameters.ts'
 import { genesisId, hashFields, type Genesis } from './genesis.ts'
 import { findTextProblem, isBlock, isPost, postTtlSlots, slotMs, type Block, type Post } from './messages.ts'
 
+/** Options for {@link ChainRules}. */
 export type ChainOptions = {
   readonly genesis: Genesis
   /** The chain's age when `host.now` is 0. */
@@ -14,6 +15,7 @@ export type ChainOptions = {
 
 /** Computes IDs, signs, and validates. None of this depends on which blocks a node has. */
 export class ChainRules {
+  /** Identifies the chain, and is the parent of its first block. */
   readonly genesisId: string
   readonly #clock: Pick<Host, 'now'>
   readonly #options: ChainOptions

@@ -6,10 +6,12 @@ import { PeerTable } from '../peer-table.ts'
 import type { Publish } from '../rumor.ts'
 import type { FullNodeOptions, partOptions } from './options.ts'
 
+/** What the full node needs from a gossip protocol. */
 export interface GossipPart extends Protocol {
   onCommand(command: Publish): void
 }
 
+/** What the full node needs from an address table. */
 export interface AddressTablePart extends AskedTable {
   onStart?(): void
 }

@@ -1,12 +1,18 @@
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
+import { contractOf } from '../../../cli/grading/lab/contract-of.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
+import { solutionText } from '../../../cli/labs/starter/solution-text.ts'
+import { hasQuiz } from '../../../course/labs/quiz.ts'
 import { describeCommands } from '../../../ui/labs/code/commands.ts'
+import { libraries } from '../../../ui/labs/code/libraries.ts'
 import { hostApiPlugin } from '../../../apps/practice/build/host-api-plugin.ts'
 import LabReadme from '../../../apps/practice/LabReadme.vue'
 import { readmeActionsKey } from '../../../apps/practice/readme-actions.ts'
 import { renderReadme, readBrowserText } from '../../../ui/labs/code/readme-plugin.ts'
+import { mockModules } from '../../ui/support/mock-modules.ts'
+import { textsOf } from '../../ui/support/page.ts'
 
 let actions
 
@@ -55,11 +61,35 @@ test('clicking a mention of the host API in the README opens the API reference',
   expect(actions.open.mock.calls).toEqual([['api']])
 })
 
-test('the API reference has the signature and documentation of each member', () => {
-  const plugin = hostApiPlugin()
-  expect(plugin.load(plugin.resolveId('virtual:host-api')!)).toContain(
-    '<dt><code>host.cancelTimer(name: string): void</code></dt><dd>Cancels the pending timer',
+// The results offer questions in every graded lab that isn't an incident, on the page and in the terminal.
+test.each(readManifests())('$id has the questions and the dashboard that it offers', async ({ id, graded }) => {
+  const contract = await contractOf(id)
+  const isIncident = contract.postmortem !== undefined
+  const { intro, tasks, outro } = readBrowserText(foldersOf(id).source)
+  const html = show([intro, ...tasks.flatMap(({ text, details }) => [text, details]), outro].join('\n\n')).html()
+  expect((graded && !isIncident) || html.includes('/questions"')).toBe(hasQuiz(contract))
+  expect(html.includes('/dashboard"')).toBe(isIncident)
+})
+
+const plugin = hostApiPlugin()
+const reference = JSON.parse(plugin.load(plugin.resolveId('virtual:host-api')!)!.replace('export default', ''))
+
+test.each(readManifests())('the API reference of $id explains each library name that the lab uses', async (lab) => {
+  mockModules({ 'virtual:host-api': { default: reference } })
+  const page = mount((await import('../../../apps/practice/ApiReference.vue')).default, { props: { lab: lab.id } })
+  const { intro, tasks } = readBrowserText(foldersOf(lab.id).source)
+  const text = [intro, ...tasks.flatMap((task) => [task, ...task.hints].map((part) => part.text))].join('\n')
+  const mentioned = Object.keys(libraries.get('@peerlab/engine/lab')!).filter(
+    (name) => /[A-Z\d]/.test(name) && new RegExp(`\`${name}\\b`).test(text),
   )
+  const code = lab.files.map((file) => solutionText(lab.id, file)).join('\n')
+  const imported = code.match(/(?<=import [^']*)\b(?!type\b)\w+(?=[^'{]*\} from '@peerlab)/g) ?? []
+  const names = textsOf(page, 'dt').map((signature) => signature.replace(/^new /, '').split(/\W/)[0])
+  const known = [...names, 'Host', 'Protocol', 'Storage', 'Random']
+  expect([...mentioned, ...imported].filter((name) => !known.includes(name))).toEqual([])
+  expect(page.element.innerHTML.match(/[^>]*<\/code><\/dt><dd><(?:\/dd|pre)>/g)).toBeNull()
+  expect(page.text()).toContain('host.cancelTimer(name: string): voidCancels the pending timer')
+  expect(page.text().includes('RelayClient.observed: Address')).toBe(lab.id === '07-nat')
 })
 
 test('a link to a tab is left to the browser when Ctrl is held', async () => {

@@ -47,7 +47,7 @@ export function mockPracticeSite(): (FakeWorker & { readonly order: WorkerReques
   mockModules({
     '/ui/labs/code/labs.ts': { labs },
     '/slides/lab-pictures.ts': { pictureOf: () => ({ seed: 1, caption: () => '', columns: [] }) },
-    'virtual:host-api': { default: '<h2>The host</h2>' },
+    'virtual:host-api': { default: { host: '<h2>The host</h2>', entries: {}, uses: {} } },
     '/ui/labs/code/compile-worker.ts?worker&inline': { default: InlineCompiler },
     '/apps/practice/run-place.ts': {
       workerFor: (order: WorkerRequest) =>
