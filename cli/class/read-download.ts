@@ -1,7 +1,7 @@
 import { UsageError } from '../shared/failure.ts'
 import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import type { PublicTests } from '../grading/submission/choose-work.ts'
-import type { Scan } from '../grading/submission/scan.ts'
+import type { Scan } from '../../course/labs/submission/scan.ts'
 import { isInShard, type Shard } from '../shared/batch/shard.ts'
 import { compareCandidates, type CompareOptions } from './compare-candidates.ts'
 import { selectLabs } from './select-labs.ts'

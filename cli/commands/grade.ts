@@ -12,7 +12,7 @@ export function gradeCommand(context: Context): Command {
     .usage('[labs...] [options]')
     .argument('[labs...]', 'The labs to grade, such as 03-gossip (default: every required lab)')
     .optionsGroup('Grading')
-    .option('--submission <dir>', "The directory to search for the lab's files (default: labs/)")
+    .option('--submission <path>', "The directory or ZIP file to search for the lab's files (default: labs/)")
     .option('--key <file>', hiddenTestsHelp)
     .option(
       '--student <id>',

@@ -2,6 +2,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { assignedSeed } from '@peerlab/engine/judging'
 import { withoutOptional } from '../../course/labs/manifest.ts'
+import { isArchive } from '../../course/labs/submission/entry.ts'
 import { exitOnSignals } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { exitCodes, UsageError } from '../shared/failure.ts'
@@ -54,7 +55,7 @@ export async function gradeLabs(
   const available = named.size > 0 ? [...named.values()] : readManifests().filter(({ graded }) => graded)
   const revisions = parseRevision(revision)
   const manifests = (named.size > 0 ? available : withoutOptional(available)).map((each) => atRevision(each, revisions))
-  const folder = submission === undefined ? undefined : requireDirectory(submission)
+  const folder = submission === undefined ? undefined : requireSubmission(submission)
   const reportOptions = { format, out, json, key, submission: folder ?? labsFolder, labs: manifests.length }
   const file = createReportFile({ ...reportOptions, environment: process.env })
   const assignedSeeds = findAssignedSeeds(context, manifests, student, format)
@@ -176,9 +177,10 @@ function findAssignedSeeds(
 function labToGrade(text: string): Manifest {
   if (/[\\/.]/.test(text) && existsSync(text) && !isInLabs(resolve(text))) {
     const isFile = statSync(text).isFile()
+    const submission = isFile && !isArchive({ name: text, kind: 'file' }) ? dirname(text) : text
     throw new UsageError(
       `${text} is a ${isFile ? 'file' : 'directory'} outside ${labsFolder}.`,
-      `To grade ${isFile ? 'it' : 'the files in it'}, use --submission ${formatArgument(isFile ? dirname(text) : text)}`,
+      `To grade ${isFile ? 'it' : 'the files in it'}, use --submission ${formatArgument(submission)}`,
     )
   }
   // npm reads --format as short for one of its own options, and leaves no trace of it but the value.
@@ -196,18 +198,17 @@ function isInLabs(path: string): boolean {
   return realpathSync(path) === realpathSync(labsFolder) || isInLabs(dirname(path))
 }
 
-function requireDirectory(submission: string): string {
-  const folder = resolve(submission)
-  if (!existsSync(folder))
+function requireSubmission(submission: string): string {
+  const path = resolve(submission)
+  if (!existsSync(path))
     throw new UsageError(
-      `The directory ${folder} doesn't exist.`,
-      "Set --submission to the directory that contains the lab's files, as in --submission solutions.",
+      `${path} doesn't exist.`,
+      "Set --submission to the directory or ZIP file that contains the lab's files, as in --submission solutions.",
     )
-  if (!statSync(folder).isDirectory()) {
+  if (!statSync(path).isDirectory() && !isArchive({ name: path, kind: 'file' }))
     throw new UsageError(
-      `${folder} is a file, but --submission requires a directory.`,
-      'Use the directory that contains it.',
+      `${path} isn't a directory or a ZIP file.`,
+      'Set --submission to the directory that contains it.',
     )
-  }
-  return folder
+  return path
 }

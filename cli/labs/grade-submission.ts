@@ -1,8 +1,9 @@
-import { existsSync, mkdtempSync } from 'node:fs'
+import { existsSync, mkdtempSync, realpathSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { describeScoreSeed } from '../../course/labs/incident-seed.ts'
 import { unknownDigest } from '../../course/labs/passes.ts'
+import { isFile } from '../../shared/list-files.ts'
 import { fullLine } from '../../shared/safe-text.ts'
 import { challengeFor, challengeResult } from '../grading/challenge.ts'
 import type { Grader, Submission } from '../grading/grader.ts'
@@ -11,8 +12,7 @@ import { writeFiles } from '../grading/languages/compiler.ts'
 import type { SourceFile } from '../grading/languages/index.ts'
 import { passedTasks, type LabReport } from '../grading/report.ts'
 import { chooseWork, type ChosenWork, type NoWork, type PublicTests } from '../grading/submission/choose-work.ts'
-import { diskFolder } from '../grading/submission/entries.ts'
-import { scanSubmission } from '../grading/submission/scan.ts'
+import { diskFile, diskFolder, scanSubmission } from '../grading/submission/entries.ts'
 import { tryRemoveFolder } from '../shared/remove-folder.ts'
 import { labLanguage } from './languages/lab-language.ts'
 import { translateFailure } from './languages/translate.ts'
@@ -32,7 +32,7 @@ export interface Graders {
 }
 
 /**
- * Finds the work on a lab in a directory, and grades it.
+ * Finds the work on a lab in a directory or a ZIP file, and grades it.
  *
  * @throws {@link UnclearSubmission} instead of guessing
  */
@@ -194,7 +194,8 @@ async function workIn(
   prefersInPlace = false,
 ): Promise<ChosenWork | NoWork> {
   if (!existsSync(folder)) return { missing: 'absent', reason: `${basename(folder)} doesn't exist` }
-  return chooseWork(await scanSubmission(diskFolder(folder)), manifest, publicTests, { prefersInPlace })
+  const root = isFile(folder) ? diskFile(realpathSync(folder), basename(folder)) : diskFolder(folder)
+  return chooseWork(await scanSubmission(root), manifest, publicTests, { prefersInPlace })
 }
 
 async function gradeWork(
@@ -205,9 +206,11 @@ async function gradeWork(
 ): Promise<LabReport> {
   if (work.missing === 'unclear') throw new UnclearSubmission(work.reason)
   if (work.missing !== undefined) {
-    // Without even a starter, the grader reports which file is missing.
-    if (work.starter === undefined) return grader.grade(manifest, submission)
-    return gradeFiles(grader, manifest, work.starter.files, submission)
+    if (work.starter !== undefined) return gradeFiles(grader, manifest, work.starter.files, submission)
+    // Without even a starter, the grader reports which file is missing, but it can only list a directory.
+    if (!isFile(submission.folder)) return grader.grade(manifest, submission)
+    const report = await gradeFiles(grader, manifest, [], submission)
+    return { ...report, tasks: report.tasks.map((task) => ({ ...task, message: fullLine(work.reason) })) }
   }
   if (work.error !== undefined) throw work.error
   return gradeFiles(grader, manifest, work.candidate.files, submission)

@@ -7,18 +7,12 @@ import { UsageError } from '../../shared/failure.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { formerRows } from '../roster/identity.ts'
 import type { Student } from '../roster/student.ts'
-import {
-  diskFile,
-  diskFolder,
-  isArchive,
-  virtualFolder,
-  openArchive,
-  type Entry,
-} from '../../grading/submission/entries.ts'
+import { diskFile, diskFolder, openArchive } from '../../grading/submission/entries.ts'
+import { isArchive, virtualFolder, type Entry } from '../../../course/labs/submission/entry.ts'
 import { isMainFile, isProjectFolder, marksProject } from './lab-languages.ts'
 import { areNamedAfterStudents, parseLooseFile, type LooseFile } from './loose-files.ts'
 import { matchStudents, type Claim, type Aliases, type Matches } from './match-students.ts'
-import { isLabFolder } from '../../grading/submission/name-variants.ts'
+import { isLabFolder } from '../../../course/labs/submission/name-variants.ts'
 import { gradescopeFile, nameSuffixes, parsePlatformName, readGradescope, type PlatformName } from './platform-names.ts'
 
 /** A submission that we've located but haven't read yet. */

@@ -1,7 +1,7 @@
 /** Recognizes Rust and Go work in a submission. */
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { choiceFile, languageOfFile, languagesOf, mainFileOf, rootFilesOf } from '../../grading/languages/language.ts'
-import { projectFiles } from '../../grading/submission/scan.ts'
+import { projectFiles } from '../../../course/labs/submission/scan.ts'
 import type { SubmittedFile } from './lab-submission.ts'
 
 /** Whether this is the main file of one of the labs, in any language. */

@@ -2,9 +2,9 @@ import { decodeText } from '../../../shared/decode-text.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { languageOfFile } from '../../grading/languages/language.ts'
 import { labExportPattern } from '../../grading/submission/candidates.ts'
-import type { Entry } from '../../grading/submission/entries.ts'
-import { matchLabFile } from '../../grading/submission/name-variants.ts'
-import { submissionLimits } from '../../grading/submission/scan.ts'
+import type { Entry } from '../../../course/labs/submission/entry.ts'
+import { submissionLimits } from '../../../course/labs/submission/scan.ts'
+import { matchLabFile } from '../../../course/labs/submission/name-variants.ts'
 import { isMainFile } from './lab-languages.ts'
 
 /** A file that shares a directory with other students' files and has its owner's name in its file name. */

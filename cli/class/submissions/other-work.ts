@@ -1,6 +1,6 @@
 import { isStarterText } from '../../grading/lab/is-starter-text.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
-import type { Scan } from '../../grading/submission/scan.ts'
+import type { Scan } from '../../../course/labs/submission/scan.ts'
 import type { LabSubmission } from './lab-submission.ts'
 
 /** An edited lab file in a download that isn't being graded for that lab. */

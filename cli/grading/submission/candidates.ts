@@ -1,6 +1,4 @@
 import { posix } from 'node:path'
-import { LabProblem } from '../../../compiler/labs/lab-file.ts'
-import { isPartName } from '../../../course/labs/parts.ts'
 import { formatNumber } from '../../shared/format.ts'
 import { readPackagedManifests, starterNames, type Manifest } from '../lab/manifest.ts'
 import { starterText } from '../lab/starter.ts'
@@ -8,7 +6,6 @@ import { sourceLimits } from '../languages/detect.ts'
 import {
   exportPattern,
   languageNames,
-  languageOfFile,
   languages,
   languagesOf,
   mainFileOf,
@@ -18,11 +15,19 @@ import {
   type SourceFile,
 } from '../languages/language.ts'
 import { compiledStarter, isCompiledStarter } from '../languages/starters.ts'
-import type { CodeFile } from './code-file.ts'
-import type { FileMap } from './helper-files.ts'
-import { goLayouts, rustLayouts, scriptLayouts, type Layout } from './layouts.ts'
-import { foldCase, hasCodeExtension, isNamedAfter, isNameVariant } from './name-variants.ts'
-import { submissionLimits } from './scan.ts'
+import { UnusableCode, type CodeFile } from '../../../course/labs/submission/code-file.ts'
+import type { FileMap } from '../../../course/labs/submission/helper-files.ts'
+import {
+  findMainFiles,
+  isCrateRoot,
+  languageOfName,
+  mayBeCode,
+  scriptExportPattern,
+} from '../../../course/labs/submission/main-files.ts'
+import { foldCase } from '../../../course/labs/submission/name-variants.ts'
+import { submissionLimits } from '../../../course/labs/submission/scan.ts'
+import { scriptLayouts, type Layout } from '../../../course/labs/submission/script-layouts.ts'
+import { goLayouts, rustLayouts } from './layouts.ts'
 import { isStarter } from './starter-detection.ts'
 
 /** A program that the student may have meant as their work on a lab. */
@@ -54,7 +59,11 @@ export interface Search {
 /** Bounds the work that a submission with thousands of copies of a lab can cause. */
 const maxMainFiles = 50
 
-const layoutsIn = { ts: scriptLayouts, rust: rustLayouts, go: goLayouts } as const
+const layoutsIn: Record<Language, typeof rustLayouts> = {
+  ts: (...args) => scriptLayouts(...args, readPackagedManifests),
+  rust: rustLayouts,
+  go: goLayouts,
+}
 
 /**
  * Finds every program whose main file has the lab's name or its export, in any language and any directory.
@@ -63,22 +72,20 @@ const layoutsIn = { ts: scriptLayouts, rust: rustLayouts, go: goLayouts } as con
  */
 export function findCandidates(all: readonly CodeFile[], manifest: Manifest, extraMain?: CodeFile): Search {
   const files = all.filter(({ entry }) => entry.kind === 'file')
-  const code = files.filter(({ name }) => languageOfName(name) !== undefined || /\.(?:txt|[jt]sx)$/i.test(name))
-  const searched = new Set(code.slice(0, submissionLimits.searchedFiles))
+  const code = files.filter(mayBeCode)
+  const { searchedFiles } = submissionLimits
   const candidates: Candidate[] = []
-  const problems = code.length > searched.size ? [`only ${searched.size} code files were searched`] : []
+  const problems = code.length > searchedFiles ? [`only ${searchedFiles} code files were searched`] : []
   const supported = languagesOf(manifest)
   for (const language of languages) {
     const expectedName = mainFileOf(manifest, language)
     const pattern = labExportPattern(manifest, language)
-    const isLabFile = (file: CodeFile): boolean => {
-      if (file === extraMain && (languageOfName(file.name) ?? 'ts') === language) return true
-      if ((languageOfName(file.name) ?? language) !== language || isPartName(file.name)) return false
-      const hasName = isNameVariant(file.name, expectedName)
-      if (hasName && languageOfName(file.name) !== undefined && supported.includes(language)) return true
-      return (hasName || searched.has(file) || isNamedAfter(file.name, expectedName)) && pattern.test(file.textOrEmpty)
-    }
-    const labFiles = files.filter(isLabFile)
+    const found = new Set(
+      findMainFiles(files, { name: expectedName, pattern, needsExport: !supported.includes(language) }),
+    )
+    const labFiles = files.filter(
+      (file) => found.has(file) || (file === extraMain && (languageOfName(file.name) ?? 'ts') === language),
+    )
     if (!supported.includes(language)) {
       problems.push(
         ...labFiles.map(({ path }) => `${path} is in ${languageNames[language]}, which this lab doesn't support`),
@@ -94,7 +101,7 @@ export function findCandidates(all: readonly CodeFile[], manifest: Manifest, ext
         try {
           candidates.push(toCandidate(layout, { main, language, manifest, files }))
         } catch (error) {
-          if (!(error instanceof LabProblem)) throw error
+          if (!(error instanceof UnusableCode)) throw error
           problems.push(error.message)
         }
       }
@@ -108,7 +115,7 @@ interface LayoutSource extends Pick<Candidate, 'main' | 'language'> {
   readonly files: readonly CodeFile[]
 }
 
-/** Throws a {@link LabProblem} if a file is unreadable, or the program is over the limits. */
+/** Throws a {@link UnusableCode} if a file is unreadable, or the program is over the limits. */
 function toCandidate(layout: Layout, source: LayoutSource): Candidate {
   const { main, language, manifest, files } = source
   const moved = findMovedHelpers(main, layout)
@@ -125,7 +132,7 @@ function toCandidate(layout: Layout, source: LayoutSource): Candidate {
       try {
         return completed.used.size > layout.used.size ? toCandidate(completed, source) : undefined
       } catch (error) {
-        if (!(error instanceof LabProblem)) throw error
+        if (!(error instanceof UnusableCode)) throw error
         return undefined
       }
     },
@@ -166,14 +173,6 @@ export function findProgramFiles(all: readonly CodeFile[], manifest: Manifest): 
   ]
 }
 
-export function isCrateRoot({ name }: CodeFile): boolean {
-  return languageOfName(name) === 'rust' && ['lib.rs', 'main.rs'].some((root) => isNameVariant(name, root))
-}
-
-export function languageOfName(name: string): Language | undefined {
-  return hasCodeExtension(name) ? 'ts' : languageOfFile(name.toLowerCase().replace(/\.txt$/, ''))
-}
-
 function starterLines(manifest: Manifest, language: Language): readonly string[] {
   try {
     const starter = language === 'ts' ? starterText(manifest, manifest.files[0]!) : compiledStarter(manifest, language)
@@ -186,10 +185,7 @@ function starterLines(manifest: Manifest, language: Language): readonly string[]
 
 /** Matches source code that exports the lab's main class or function. */
 export function labExportPattern({ exports }: Manifest, language: Language): RegExp {
-  if (language !== 'ts') return exportPattern(language, exports[0])
-  const name = `${exports[0]}(?![\\w$])`
-  const declared = `(?:default\\s+)?(?:abstract\\s+|async\\s+)?(?:class|function\\*?|const|let|var)\\s+${name}`
-  return new RegExp(`(?:^|[;}])[ \\t]*export\\b\\s*(?:${declared}|\\{[^}]{0,1000}\\b${name})`, 'm')
+  return language === 'ts' ? scriptExportPattern(exports[0]!) : exportPattern(language, exports[0])
 }
 
 function isStarterLayout(
@@ -249,10 +245,11 @@ function readLayout(
 }
 
 function checkLimits(files: FileMap, limits: { readonly files: number; readonly bytes: number }): void {
-  if (files.size > limits.files) throw new LabProblem(`the lab has more than ${limits.files} code files`)
+  if (files.size > limits.files) throw new UnusableCode(`the lab has more than ${limits.files} code files`)
   let bytes = 0
   for (const file of files.values()) {
     bytes += file.content.length
-    if (bytes > limits.bytes) throw new LabProblem(`the lab has more than ${formatNumber(limits.bytes)} bytes of code`)
+    if (bytes > limits.bytes)
+      throw new UnusableCode(`the lab has more than ${formatNumber(limits.bytes)} bytes of code`)
   }
 }

@@ -1,15 +1,16 @@
 /** Decides which code in a submission gets graded. `grade`, `class grade`, `arena`, and the autograders all use this. */
 import { formatNames } from '../../shared/format-names.ts'
-import type { Manifest } from '../lab/manifest.ts'
+import { readPackagedManifests, type Manifest } from '../lab/manifest.ts'
 import { isStarterWithCommentedCode } from '../lab/is-starter-text.ts'
 import { mainFileOf, type SourceFile } from '../languages/language.ts'
 import { hasConflictingAnswers } from './answers.ts'
-import { findCandidates, findUnexportedWork, languageOfName, type Candidate } from './candidates.ts'
-import type { CodeFile } from './code-file.ts'
-import { isVersionOf } from './layouts.ts'
-import { isLabFolder, isNameVariant } from './name-variants.ts'
+import { findCandidates, findUnexportedWork, type Candidate } from './candidates.ts'
+import type { CodeFile } from '../../../course/labs/submission/code-file.ts'
+import { languageOfName } from '../../../course/labs/submission/main-files.ts'
+import { isVersionOf } from '../../../course/labs/submission/script-layouts.ts'
+import { isLabFolder, isNameVariant } from '../../../course/labs/submission/name-variants.ts'
 import { findPossibleWork } from './possible-work.ts'
-import type { Scan } from './scan.ts'
+import type { Scan } from '../../../course/labs/submission/scan.ts'
 import { shortlist } from './shortlist.ts'
 import { isStarter } from './starter-detection.ts'
 
@@ -145,7 +146,7 @@ function search(
       .some(
         (name) =>
           manifest.parts?.[name] === undefined &&
-          isVersionOf(file, name) &&
+          isVersionOf(file, name, readPackagedManifests) &&
           !isStarter(file, manifest, scan.files, name),
       )
   const unread = new Set([

@@ -4,8 +4,8 @@
  */
 import { readManifests, type Manifest } from '../lab/manifest.ts'
 import { findProgramFiles, type Candidate } from './candidates.ts'
-import type { CodeFile } from './code-file.ts'
-import type { Scan } from './scan.ts'
+import type { CodeFile } from '../../../course/labs/submission/code-file.ts'
+import type { Scan } from '../../../course/labs/submission/scan.ts'
 
 const toolFiles = [
   /^(?:manifest|package|package-lock|typedoc|[jt]sconfig.*|peerlab.*)\.json$/,

@@ -1,5 +1,6 @@
 import { crc32, inflateRawSync } from 'node:zlib'
 import { fromBufferPromise, type Entry } from 'yauzl'
+import { sanitizePath } from '../../../course/labs/submission/entry.ts'
 import { formatNumber } from '../../shared/format.ts'
 
 /** A file in an archive. It's decompressed only when it's read. */
@@ -29,7 +30,7 @@ export async function readZip(archive: Uint8Array, maxFiles: number): Promise<Zi
   const files: ZipFile[] = []
   try {
     for await (const entry of zip.eachEntry()) {
-      const path = sanitizePath(entry.fileNameRaw)
+      const path = sanitizePath(decodeName(entry.fileNameRaw))
       if (path === undefined) continue
       const header = await zip.readLocalFileHeaderPromise(entry, { minimal: true }).catch(() => undefined)
       const data = header && bytes.subarray(header.fileDataStart, header.fileDataStart + entry.compressedSize)
@@ -78,17 +79,6 @@ function inflate(content: Buffer, size: number): Buffer {
 
 function corruptError(cause?: unknown): Error {
   return new Error('its data is corrupt (download or create the archive again)', { cause })
-}
-
-/**
- * Returns undefined for a directory. We sanitize a path such as `../gossip.ts` instead of rejecting it, because some
- * tools create these innocently and we never write to disk under this path.
- */
-function sanitizePath(name: Buffer): string[] | undefined {
-  const path = decodeName(name).split(/[\\/]/)
-  if (path.at(-1) === '') return undefined
-  const parts = path.filter((part) => !/^(?:\.{0,2}|[a-z]:)$/i.test(part)).map((part) => part.replace(/[\0:]/g, '_'))
-  return parts.length === 0 ? undefined : parts
 }
 
 /**

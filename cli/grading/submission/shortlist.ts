@@ -1,9 +1,9 @@
 import { formatNames } from '../../shared/format-names.ts'
 import type { Manifest } from '../lab/manifest.ts'
 import { choiceFile, languageNames, mainFileOf } from '../languages/language.ts'
-import { isCrateRoot, type Candidate } from './candidates.ts'
-import type { CodeFile } from './code-file.ts'
-import { copyNumber, isCompiled, isNamedAfter, isNameVariant } from './name-variants.ts'
+import type { Candidate } from './candidates.ts'
+import type { CodeFile } from '../../../course/labs/submission/code-file.ts'
+import { inPreferredOrder } from '../../../course/labs/submission/main-files.ts'
 
 export interface Shortlist {
   /** Distinct programs, in the order that breaks a tie on the public tests. */
@@ -52,7 +52,7 @@ export function shortlist(
     const selectsOther = choice.textOrEmpty.trim().toLowerCase() === other.language
     return selectsOther ? `${choiceFile} selects ${languageNames[other.language]}` : undefined
   })
-  const ordered = inPreferredOrder(selected, manifest)
+  const ordered = inPreferredOrder(selected, manifest.id, ({ language }) => mainFileOf(manifest, language))
   const candidates = ordered.filter((each) => ordered.find((other) => isSameProgram(each, other)) === each)
   return { candidates, remarks: [...remarks] }
 }
@@ -78,32 +78,4 @@ function isEarlierAttempt(a: CodeFile, b: CodeFile): boolean {
 
 function compareNaturally(a: string, b: string): number {
   return a.localeCompare(b, 'en', { numeric: true })
-}
-
-/** Copying and unpacking overwrite file dates, so we treat dates that differ by less than this as equal. */
-const fileDateToleranceMs = 60_000
-
-/** Prefers source files that are named after the lab, then the newest, and then the usual location and name. */
-function inPreferredOrder(candidates: readonly Candidate[], manifest: Manifest): Candidate[] {
-  const names = candidates.map(({ main }) => main.name)
-  const timeOf = ({ used }: Candidate): number => Math.max(...used.map(({ content }) => content.time))
-  const rankOf = (candidate: Candidate): readonly number[] => {
-    const { main, language } = candidate
-    const expectedName = mainFileOf(manifest, language)
-    const isVariant = isNameVariant(main.name, expectedName) || isCrateRoot(main)
-    const labDir = main.folder.replace(/(?<=^|\/)(?:rust\/src|rust|go)\/$/, '')
-    return [
-      Number(isCompiled(main.name, names)),
-      Number(!isVariant && !isNamedAfter(main.name, expectedName)),
-      candidates.filter((other) => timeOf(other) - timeOf(candidate) >= fileDateToleranceMs).length,
-      Number(labDir !== '' && !labDir.endsWith(`${manifest.id}/`)),
-      Number(!isVariant),
-      -(copyNumber(main.name) ?? -1),
-      Number(!isCrateRoot(main)),
-    ]
-  }
-  return candidates
-    .map((candidate) => ({ candidate, rank: rankOf(candidate) }))
-    .sort((a, b) => a.rank.map((value, i) => value - b.rank[i]!).find((difference) => difference !== 0) ?? 0)
-    .map(({ candidate }) => candidate)
 }

@@ -1,7 +1,7 @@
 import type { Manifest } from '../lab/manifest.ts'
 import { blobId } from '../lab/starter.ts'
 import { isStarterText } from '../lab/is-starter-text.ts'
-import type { CodeFile } from './code-file.ts'
+import type { CodeFile } from '../../../course/labs/submission/code-file.ts'
 
 /**
  * Whether a file is a lab's unmodified starter code, ignoring formatting and comments. A student who submits an older

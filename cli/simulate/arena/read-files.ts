@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs'
 import { basename, dirname, extname, resolve } from 'node:path'
-import { isLabFolder } from '../../grading/submission/name-variants.ts'
+import { isLabFolder } from '../../../course/labs/submission/name-variants.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
 import { safeLine } from '../../../shared/safe-text.ts'

@@ -1,6 +1,7 @@
 /** Tests `peerlab grade` with a fake grader. session.test.ts covers its ordinary output. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { strToU8, zipSync } from 'fflate'
 import { beforeEach, expect, test } from 'vitest'
 import { CompilerUnavailable } from '../../../cli/grading/lab-program.ts'
 import { validateReport } from '../grading/formats/schemas.ts'
@@ -27,6 +28,14 @@ test("grades another directory without recording its results as the student's", 
   const counts = ['', ' 1 of 3', ' 2 of 3', ' 3 of 3']
   expect(err.split('\u001b[K')).toEqual([...counts.map((count) => `\rGrading ping …${count}`), '\r', ''])
   expect(progress.of('ping').passed).toEqual([])
+})
+
+test('grades the work in a ZIP file, and lists its files for a lab that it lacks', async () => {
+  writeFiles(workspace, { 'ada.zip': zipSync({ 'ping/ping.ts': strToU8('hers') }) })
+  fakeGrader()
+  const [ping, relay] = JSON.parse((await runCli('grade ping relay --json --submission ada.zip')).out)
+  expect(ping.tasks[0].message).toBeUndefined()
+  expect(relay.tasks[0].message).toBe('relay.ts is missing (found ada/ping/ping.ts)')
 })
 
 test("counts the points that an author's untouched starter earns", async () => {

@@ -2,7 +2,7 @@
 import type { ClassSettings } from '../../../cli/class/grades/class-settings.ts'
 import type { StudentGrade } from '../../../cli/class/grades/student-grade.ts'
 import type { Student } from '../../../cli/class/roster/student.ts'
-import { virtualFolder, type Entry } from '../../../cli/grading/submission/entries.ts'
+import { virtualFolder, type Entry } from '../../../course/labs/submission/entry.ts'
 import type { LabSubmission } from '../../../cli/class/submissions/lab-submission.ts'
 import { noRules } from '../../../cli/class/term/term-rules.ts'
 import type { CliError } from '../../../cli/shared/failure.ts'

@@ -2,13 +2,13 @@
 import { expect, it, vi } from 'vitest'
 import { readStoredClass } from '../../../../cli/class/history/state.ts'
 import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
-import { findUsedFiles } from '../../../../cli/grading/submission/helper-files.ts'
+import { findUsedFiles } from '../../../../course/labs/submission/helper-files.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { gossipWith } from '../../support/graded-class.ts'
 import { answer, questionsIn } from '../../support/platform-class.ts'
 
-vi.mock('../../../../cli/grading/submission/helper-files.ts', { spy: true })
-const original = await vi.importActual('../../../../cli/grading/submission/helper-files.ts')
+vi.mock('../../../../course/labs/submission/helper-files.ts', { spy: true })
+const original = await vi.importActual('../../../../course/labs/submission/helper-files.ts')
 
 const onTime = '2026-11-29T10:00Z'
 const late = '2026-12-04T10:00Z'

@@ -2,7 +2,7 @@
 import { chmodSync, mkdirSync, symlinkSync, truncateSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { CodeFile } from '../../../../cli/grading/submission/code-file.ts'
+import { CodeFile } from '../../../../course/labs/submission/code-file.ts'
 import { diskFile } from '../../../../cli/grading/submission/entries.ts'
 import { findSubmissions } from '../../../../cli/class/submissions/find-submissions.ts'
 import { type LabSubmission } from '../../../../cli/class/submissions/lab-submission.ts'

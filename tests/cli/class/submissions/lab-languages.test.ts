@@ -6,7 +6,7 @@ import { parseLooseFile } from '../../../../cli/class/submissions/loose-files.ts
 import { readLabSubmissions } from '../../../../cli/class/submissions/read-lab-submissions.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { compiledStarter } from '../../../../cli/grading/languages/index.ts'
-import { submissionLimits } from '../../../../cli/grading/submission/scan.ts'
+import { submissionLimits } from '../../../../course/labs/submission/scan.ts'
 import { gossip } from '../../support/class.ts'
 import { fileOf, folderOf, range, type Tree } from '../../support/class-data.ts'
 

@@ -1,12 +1,12 @@
 /** Tests which of a submission's files are graded, using in-memory directories. Every candidate ties on the public tests. */
 import { zipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
-import { messageWithoutPaths } from '../../../../cli/grading/submission/code-file.ts'
-import type { Entry } from '../../../../cli/grading/submission/entries.ts'
+import { messageWithoutPaths } from '../../../../course/labs/submission/code-file.ts'
+import type { Entry } from '../../../../course/labs/submission/entry.ts'
+import { submissionLimits } from '../../../../course/labs/submission/scan.ts'
 import type { LabSubmission } from '../../../../cli/class/submissions/lab-submission.ts'
 import { readLabSubmissions } from '../../../../cli/class/submissions/read-lab-submissions.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
-import { submissionLimits } from '../../../../cli/grading/submission/scan.ts'
 import { gossip } from '../../support/class.ts'
 import { fileOf, folderOf, range, type Tree } from '../../support/class-data.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { chooseWork, maxCandidates, type ChosenWork } from '../../../../cli/grading/submission/choose-work.ts'
-import { scanSubmission } from '../../../../cli/grading/submission/scan.ts'
+import { scanSubmission } from '../../../../cli/grading/submission/entries.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { fileOf, folderOf } from '../../support/class-data.ts'
 import { gossip } from '../../support/class.ts'

@@ -4,7 +4,7 @@ import { findManifest, type Manifest } from '../../../../cli/grading/lab/manifes
 import { blobId, starterText } from '../../../../cli/grading/lab/starter.ts'
 import { compiledStarter, detectLanguage } from '../../../../cli/grading/languages/index.ts'
 import { chooseWork, type PublicTests } from '../../../../cli/grading/submission/choose-work.ts'
-import { scanSubmission } from '../../../../cli/grading/submission/scan.ts'
+import { scanSubmission } from '../../../../cli/grading/submission/entries.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 import { fileOf, folderOf, type Tree } from '../../support/class-data.ts'
 import { gossip } from '../../support/class.ts'

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { findManifest, type Manifest } from '../../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { chooseWork, type ChoiceOptions, type PublicTests } from '../../../../cli/grading/submission/choose-work.ts'
-import { scanSubmission } from '../../../../cli/grading/submission/scan.ts'
+import { scanSubmission } from '../../../../cli/grading/submission/entries.ts'
 import { fileOf, folderOf, range, type Tree } from '../../support/class-data.ts'
 import { gossip } from '../../support/class.ts'
 

@@ -1,7 +1,7 @@
 /** Uploads lose their directories, and platforms rename them. */
 import { expect, test } from 'vitest'
 import { chooseWork } from '../../../../cli/grading/submission/choose-work.ts'
-import { scanSubmission } from '../../../../cli/grading/submission/scan.ts'
+import { scanSubmission } from '../../../../cli/grading/submission/entries.ts'
 import { folderOf } from '../../support/class-data.ts'
 import { gossip } from '../../support/class.ts'
 

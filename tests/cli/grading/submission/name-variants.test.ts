@@ -19,7 +19,7 @@ import {
   isNamedAfter,
   isNameVariant,
   originalName,
-} from '../../../../cli/grading/submission/name-variants.ts'
+} from '../../../../course/labs/submission/name-variants.ts'
 import { nameSuffixes, parsePlatformName, readGradescope } from '../../../../cli/class/submissions/platform-names.ts'
 import { gossip } from '../../support/class.ts'
 

@@ -1,5 +1,5 @@
 import { codeFile, isTestFile } from '../../../compiler/labs/source-rules.ts'
-import { findProgram } from '../../../course/labs/program.ts'
+import { findProgram } from '../program.ts'
 import type { CodeFile } from './code-file.ts'
 import { originalName } from './name-variants.ts'
 

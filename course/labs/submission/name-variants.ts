@@ -1,4 +1,4 @@
-import type { Manifest } from '../lab/manifest.ts'
+import type { Manifest } from '../manifest.ts'
 
 /** Email clients, browsers, and phones sometimes append a second extension or drop the extension. */
 const extensions = /(?:\.[cm]?[jt]sx?|\.rs|\.go)?(?:\.[a-z]{1,10})?$/i

@@ -1,6 +1,8 @@
-import { LabProblem } from '../../../compiler/labs/lab-file.ts'
 import { decodeText } from '../../../shared/decode-text.ts'
-import type { Entry } from './entries.ts'
+import type { Entry } from './entry.ts'
+
+/** A file or a program is unreadable or too large. The message is for the student. */
+export class UnusableCode extends Error {}
 
 export interface CodeText {
   readonly text: string
@@ -34,7 +36,7 @@ export class CodeFile {
     return `${this.folder}${this.name}`
   }
 
-  /** Throws a user-facing error if the file is unreadable or too large. */
+  /** Throws {@link UnusableCode} if the file is unreadable or too large. */
   get content(): CodeText {
     return (this.#content ??= this.#read())
   }
@@ -53,8 +55,10 @@ export class CodeFile {
       const { bytes, time } = this.entry.read(this.path, this.#maxBytes)
       return { ...decodeText(bytes), time, length: bytes.length }
     } catch (error) {
-      if (error instanceof LabProblem) throw error
-      throw new LabProblem(`couldn't read ${this.path}: ${messageWithoutPaths(error)}`, { cause: error })
+      const { message } = error as Error
+      const namesFile = message.startsWith(`${this.path} `)
+      const problem = namesFile ? message : `couldn't read ${this.path}: ${messageWithoutPaths(error)}`
+      throw new UnusableCode(problem, { cause: error })
     }
   }
 }

@@ -1,10 +1,9 @@
 import { isSystemFile } from '../../../shared/junk-files.ts'
 import { codeFile } from '../../../compiler/labs/source-rules.ts'
-import { messageBoard } from '../../../course/labs/message-board.ts'
+import { messageBoard } from '../message-board.ts'
 import { topDirectories } from '../../../shared/directories.ts'
-import { formatNumber } from '../../shared/format.ts'
 import { CodeFile, messageWithoutPaths } from './code-file.ts'
-import { archiveLimits, isArchive, unpackArchive, type Entry, type FileContent } from './entries.ts'
+import { archiveLimits, isArchive, type Entry, type FileContent } from './entry.ts'
 import { findTestFiles } from './test-files.ts'
 
 /** A lab solution is a few hundred lines long, so only unrelated files bring a submission close to these limits. */
@@ -38,9 +37,12 @@ export interface Scan {
 
 export const projectFiles = ['Cargo.toml', 'go.mod']
 
+/** Opens a ZIP archive as a directory, or rejects. Node and browsers have their own readers. */
+type Unpack = (name: string, archive: Uint8Array) => Promise<Entry>
+
 /** Lists a directory or a ZIP archive. It goes breadth first, so that a huge subdirectory can't hide the work. */
-export async function scanSubmission(root: Entry): Promise<Scan> {
-  const scanner = new Scanner()
+export async function scanFiles(root: Entry, unpack: Unpack): Promise<Scan> {
+  const scanner = new Scanner(unpack)
   await scanner.scan(root)
   const { courseFiles, unread, hidden, damagedAt } = scanner
   const tests = findTestFiles(scanner.files)
@@ -73,10 +75,15 @@ class Scanner {
   readonly hidden: string[] = []
   damagedAt: number | undefined
   readonly #queue: (readonly [folder: Entry, location: Location])[] = []
+  readonly #unpack: Unpack
   #entries = 0
   #archives = 0
   /** The size budget that all archives share. It guards against zip bombs, where a few KB expand to gigabytes. */
   #remainingBytes: number = archiveLimits.bytes
+
+  constructor(unpack: Unpack) {
+    this.#unpack = unpack
+  }
 
   async scan(root: Entry): Promise<void> {
     const top = { path: '', depth: 0, isCourse: false }
@@ -129,7 +136,7 @@ class Scanner {
     try {
       content = archive.read(archive.name, this.#remainingBytes)
       this.#remainingBytes -= content.bytes.length
-      const folder = await unpackArchive(archive.name, content.bytes)
+      const folder = await this.#unpack(archive.name, content.bytes)
       this.#queue.push([folder, { ...location, path: `${location.path}${folder.name}/` }])
     } catch (error) {
       if (content !== undefined) this.damagedAt = Math.max(this.damagedAt ?? 0, content.time)
@@ -138,7 +145,7 @@ class Scanner {
   }
 
   #exceeds(count: number, limit: number, noun: string): boolean {
-    if (count > limit) this.unread.add(`the submission has more than ${formatNumber(limit)} ${noun}`)
+    if (count > limit) this.unread.add(`the submission has more than ${limit.toLocaleString('en-US')} ${noun}`)
     return count > limit
   }
 }

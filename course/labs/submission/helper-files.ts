@@ -1,8 +1,7 @@
 /** Finds the files that a main file imports, even if an upload has changed their paths. */
-import { posix } from 'node:path'
+import { groupBy } from '@peerlab/engine'
 import { codeFile, resolveImport, type LabImport } from '../../../compiler/labs/source-rules.ts'
-import { findProgram } from '../../../course/labs/program.ts'
-import { safeFileName } from '../bundle-upload.ts'
+import { findProgram } from '../program.ts'
 import type { CodeFile } from './code-file.ts'
 import { foldCase, formerNames } from './name-variants.ts'
 import { submissionLimits } from './scan.ts'
@@ -20,6 +19,8 @@ export interface HelperSources {
 }
 
 const maxPathBytes = 200
+/** Valid on every operating system, and not hidden. */
+const safeFileName = /^[^.\\/:*?"<>|\p{C}][^\\/:*?"<>|\p{C}]{0,99}$/u
 
 /**
  * Returns the main file, and each file that it imports under the path that the import expects. If an import matches no
@@ -42,14 +43,14 @@ export function findUsedFiles(main: CodeFile, { neighbors, uploads, labFiles }: 
   let { unresolved } = findProgram(main.name, read)
   if (unresolved.length === 0 || uploads.length === 0) return used
   const names = uploads.flatMap((file) => formerNames(file.name).map((name) => ({ name, file })))
-  const byName = Map.groupBy(names, ({ name }) => name)
-  const byPath = Map.groupBy(new Map(neighbors).set(labFiles[0]!, main), ([path]) => foldCase(path))
+  const byName = groupBy(names, ({ name }) => name)
+  const byPath = groupBy(new Map(neighbors).set(labFiles[0]!, main), ([path]) => foldCase(path))
 
   function findMatches(path: string): CodeFile[] {
     // A case-insensitive disk finds this one, whatever else there is.
     const samePath = byPath.get(foldCase(path))
     if (samePath !== undefined) return [...new Set(samePath.map(([, file]) => file))]
-    const named = (byName.get(foldCase(posix.basename(path))) ?? []).map(({ file }) => file)
+    const named = (byName.get(foldCase(path.split('/').at(-1)!)) ?? []).map(({ file }) => file)
     const taken = new Set(used.values())
     const spare = named.filter((file) => !taken.has(file))
     const nearby = spare.filter(({ folder }) => folder.startsWith(main.folder))
@@ -79,5 +80,9 @@ export function findUsedFiles(main: CodeFile, { neighbors, uploads, labFiles }: 
 function isSafePath(path: string): boolean {
   const names = path.split('/')
   const collidesWithFile = names.slice(0, -1).some((name) => codeFile.test(foldCase(name)))
-  return Buffer.byteLength(path) <= maxPathBytes && names.every((name) => safeFileName.test(name)) && !collidesWithFile
+  return (
+    new TextEncoder().encode(path).length <= maxPathBytes &&
+    names.every((name) => safeFileName.test(name)) &&
+    !collidesWithFile
+  )
 }
