@@ -1,6 +1,6 @@
 /** Tracks how long one computer has failed each rule of a lab, and decides when that counts as being stuck. */
 import * as v from 'valibot'
-import { compileRule, type PersonState } from '../protocol/lab-board.ts'
+import { hasRun, type PersonState } from '../protocol/lab-board.ts'
 import type { LabWork } from '../protocol/messages.ts'
 import type { BoardTask } from './tasks.ts'
 
@@ -105,7 +105,7 @@ export function applyReport(before: Effort, work: LabWork, tasks: readonly Board
 /** Ends the setbacks that a check has resolved, and keeps those that may resume or that counted as being stuck. */
 function pruneSetbacks(setbacks: readonly Setback[], passed: readonly string[]): Setback[] {
   return setbacks
-    .map((each) => ({ ...each, isOver: each.isOver || each.rule === compileRule || passed.includes(each.task) }))
+    .map((each) => ({ ...each, isOver: each.isOver || !hasRun(each.rule) || passed.includes(each.task) }))
     .filter((setback) => !setback.isOver || isStuck(setback))
     .slice(-maxEarlierSetbacks)
 }

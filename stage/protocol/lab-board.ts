@@ -23,6 +23,11 @@ export const labBoardPath = '/lab-board'
 export const compileRule = 'code/compile'
 /** Stands in for a rule ID if the code never returned. */
 export const timeoutRule = 'code/timeout'
+/** Stands in for a rule ID if the participant's browser couldn't compile or check any code. */
+export const checkerRule = 'code/checker'
+
+/** Whether the code got as far as a run, so that the room can discuss the failure. */
+export const hasRun = (rule: string | undefined): boolean => rule !== compileRule && rule !== checkerRule
 
 /** In characters. */
 export const helpLimits = { name: 24, seat: 40, question: 200, error: 200 } as const

@@ -69,11 +69,13 @@ describe('being stuck', () => {
     const { send, wait, groups } = open()
     send('d', failing())
     send('a', failing(compileRule))
+    send('e', failing('code/checker'))
     send('b', echo)
     send('c', echo)
     wait(5)
     expect(groups()).toEqual([
       ['Sends the rumor back', 5, 5],
+      ['The checker didn’t start', 5],
       ['Doesn’t compile', 5],
       [expect.stringMatching(/^Fails “.+”$/), 5],
     ])

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, nextTick, reactive, ref, useTemplateRef } from 'vue'
 import { messageOf } from '../../../shared/contain.ts'
-import { compileRule, helpQueueEntry, spotlightEntry } from '../../../stage/protocol/lab-board.ts'
+import { hasRun, helpQueueEntry, spotlightEntry } from '../../../stage/protocol/lab-board.ts'
 import type { BoardCommand, LabBoard, PersonState } from '../../../stage/protocol/lab-board.ts'
 import { room } from '../../room/room-state.ts'
 import { titleOfLab } from '../labs.ts'
@@ -44,7 +44,7 @@ const census = computed(() => {
 })
 const headline = computed(() => {
   const [largest] = board.groups
-  const sharesRule = largest?.hasRule && largest.id !== compileRule && largest.people.length > 1
+  const sharesRule = largest?.hasRule && hasRun(largest.id) && largest.people.length > 1
   return sharesRule ? text.sameRule(largest.people.length) : text.stuckPeople(count('stuck'))
 })
 

@@ -74,6 +74,7 @@ export const strings = {
     title: 'The failing rule',
     searching: 'Running an example…',
     noExample: 'There’s no example run for this failure, so the projector shows only the text.',
+    checker: 'Their browser couldn’t start the checks, so their code may be fine. Suggest a reload or another browser.',
     compile:
       'Code that doesn’t compile or load has no run to draw. You’ll see each error when its owner asks for help.',
     question: 'Question for the room',

@@ -1,5 +1,5 @@
 import { computed, ref, shallowRef } from 'vue'
-import { compileRule, spotlightEntry, type LabBoard, type StuckGroup } from '../../../stage/protocol/lab-board.ts'
+import { hasRun, spotlightEntry, type LabBoard, type StuckGroup } from '../../../stage/protocol/lab-board.ts'
 import { room } from '../../room/room-state.ts'
 
 /** Chooses what the board's panel shows: the presenter's choice, the projected rule, or else the most common bug. */
@@ -14,7 +14,7 @@ export function useSelection(board: () => LabBoard) {
     if (sent.value !== undefined) return undefined
     const spotlight = room.get(spotlightEntry)
     const projected = spotlight?.kind === 'rule' && spotlight.lab === board().lab ? spotlight.card : undefined
-    const commonest = board().groups.find(({ id }) => id !== compileRule) ?? board().groups[0]
+    const commonest = board().groups.find(({ id }) => hasRun(id)) ?? board().groups[0]
     // A held or projected rule stays even after everyone has fixed it.
     const card = held.value ?? findGroup(choice.value) ?? projected ?? commonest
     return card && (findGroup(card.id) ?? { ...card, people: [] })
