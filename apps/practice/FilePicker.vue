@@ -1,40 +1,37 @@
-<!-- Loads lab files from a .ts file or a ZIP archive. -->
+<!-- Loads code from files or ZIP archives into the student's saved work. -->
 <script setup lang="ts">
 import { ref } from 'vue'
-import { unpack, type FilesByLab } from './lab-archive.ts'
-import type { Lab } from '../../ui/labs/code/labs.ts'
+import { labs, type Lab } from '../../ui/labs/code/labs.ts'
+import { relatedLabs, saveLoaded } from './files.ts'
+import { unpack } from './lab-archive.ts'
 import { strings } from './strings.ts'
 
-const { labs } = defineProps<{
-  /** The picker accepts only files that belong to these labs. */
-  labs: readonly Lab[]
+const { lab } = defineProps<{
+  /** Limits the picker to this lab and its challenge. */
+  lab?: Lab
   label: string
-  isQuiet?: boolean
 }>()
-const emit = defineEmits<{ load: [files: FilesByLab, warning: string]; trouble: [message: string] }>()
+const emit = defineEmits<{ done: [status: string] }>()
 const input = ref<HTMLInputElement>()
 
 async function read(): Promise<void> {
-  const [file] = input.value?.files ?? []
-  if (file === undefined) return
-  const { name } = file
-  try {
-    const tooLarge: string[] = []
-    const found = unpack(name, new Uint8Array(await file.arrayBuffer()), labs, (path) => tooLarge.push(path))
-    const warning = tooLarge.length === 0 ? '' : strings.files.tooLarge(tooLarge)
-    if (Object.keys(found).length > 0) emit('load', found, warning)
-    else emit('trouble', warning || strings.files.notFound(name, labs.map(({ files }) => files[0]).join(' or ')))
-  } catch {
-    emit('trouble', strings.files.unreadable(name))
-  } finally {
-    input.value!.value = '' // Lets the user pick the same file again.
-  }
+  const uploads = [...(input.value?.files ?? [])]
+  if (uploads.length === 0) return
+  input.value!.value = '' // Lets the user pick the same file again.
+  const { found, warnings } = await unpack(uploads, labs).catch((error: Error) => ({
+    found: {},
+    warnings: [strings.files.problem(error.message)],
+  }))
+  const loaded = (lab ? relatedLabs(lab) : labs).filter(({ id }) => id in found)
+  const names = uploads.map(({ name }) => name).join(', ')
+  const status = [saveLoaded(loaded, found), ...warnings].join(' ').trim()
+  emit('done', status || strings.files.notFound(names, lab?.files[0]))
 }
 </script>
 
 <template>
-  <button type="button" :class="isQuiet ? 'quiet' : 'button'" :title="strings.files.loadTitle" @click="input?.click()">
+  <button type="button" :class="lab ? 'quiet' : 'button'" :title="strings.files.loadTitle" @click="input?.click()">
     {{ label }}
   </button>
-  <input ref="input" type="file" accept=".ts,.zip" hidden :aria-label="label" @change="read" />
+  <input ref="input" type="file" multiple hidden :aria-label="label" @change="read" />
 </template>

@@ -1,18 +1,19 @@
 <!-- A lab's name, its reference material, and the score. The slot has the steps. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { describeMedal, medalOf } from '../../course/labs/challenges.ts'
-import { describeOutdated, type Outdated } from '../../course/labs/passes.ts'
+import type { Outdated } from '../../course/labs/passes.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import LabIcon from '../../ui/labs/LabIcon.vue'
+import { scoreOf } from './score.ts'
 import { splitTitle } from './steps/steps.ts'
 import { strings } from './strings.ts'
 import type { Drawer, DrawerName } from './use-drawer.ts'
 
-const { lab, passed } = defineProps<{
+const { lab, passed, outdated, unchecked } = defineProps<{
   lab: Lab
   passed: readonly string[]
   outdated?: Outdated | undefined
+  unchecked?: readonly string[] | undefined
   drawer: Drawer
   drawers: readonly DrawerName[]
   /** Takes the place of the link to the other labs. */
@@ -21,13 +22,7 @@ const { lab, passed } = defineProps<{
   isResults?: boolean
 }>()
 
-const score = computed(() => {
-  if (lab.challengeOf !== undefined) return describeMedal(medalOf(passed))
-  const done = lab.tasks.filter(({ id }) => passed.includes(id))
-  return lab.graded
-    ? strings.score(done.reduce((sum, { points }) => sum + points, 0))
-    : strings.tasks(done.length, lab.tasks.length)
-})
+const score = computed(() => scoreOf(lab, { passed, outdated, unchecked }))
 </script>
 
 <template>
@@ -52,8 +47,8 @@ const score = computed(() => {
         {{ strings.drawers[name] }}
       </button>
       <span class="soft score" :class="{ 'is-final': isResults }">
-        <span>{{ score }}</span>
-        <small v-if="outdated">{{ ` ${describeOutdated(outdated.reason)}` }}</small>
+        <span>{{ score.text }}</span>
+        <small v-if="score.caveat">{{ ` ${score.caveat}` }}</small>
       </span>
     </div>
     <slot name="actions" />
@@ -86,10 +81,12 @@ h1 {
   font-size: 17px;
   line-height: 1.1;
 }
+/* The score and its caveat change as the student types and checks, which mustn't move the steps. */
 .score {
   position: relative;
+  min-width: 5.8em;
+  text-align: right;
 }
-/* It comes and goes as the student types and checks, which mustn't move the steps. */
 .score small {
   position: absolute;
   top: 100%;

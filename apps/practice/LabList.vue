@@ -11,7 +11,7 @@ import { siteAddress } from './run-place.ts'
 import { strings } from './strings.ts'
 import { useLabList } from './use-lab-list.ts'
 
-const { workByLab, statusText, isSaved, rows, load, downloadAll } = useLabList()
+const { workByLab, statusText, isSaved, rows, downloadAll } = useLabList()
 const site = siteAddress()
 const path = computed(() => arrangeLabs(rows.value))
 </script>
@@ -35,7 +35,7 @@ const path = computed(() => arrangeLabs(rows.value))
       <button type="button" class="button" :disabled="Object.keys(workByLab).length === 0" @click="downloadAll">
         {{ strings.list.download }}
       </button>
-      <FilePicker :labs="labs" :label="strings.list.load" @load="load" @trouble="statusText = $event" />
+      <FilePicker :label="strings.list.load" @done="statusText = $event" />
       <span class="soft" role="status">
         {{ statusText || (Object.keys(workByLab).length === 0 ? strings.list.nothingYet : '') }}
       </span>

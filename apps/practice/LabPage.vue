@@ -58,7 +58,7 @@ const { lab, linked, chapterUrl } = defineProps<{
 }>()
 
 const labWork = useWork(lab, labs)
-const { work, outdated, source, code, compileProblem, change, codeNow } = labWork
+const { work, results, outdated, source, code, compileProblem, change, codeNow } = labWork
 const drawer = useDrawer(codeNow)
 const { step, tab, open, go } = useLabNavigation(lab, () => linked, labWork, drawer)
 const task = computed(() => lab.tasks[step.value])
@@ -83,6 +83,12 @@ const picture = usePicture(
 )
 const hasDashboard = picture.scene.value === undefined
 const checks = useTaskCheck(lab, step, labWork)
+// An archive has no results, so we check its code unless the student has edited it since.
+watch(
+  () => work.value.loadedAt,
+  (loadedAt = -1) => loadedAt >= (work.value.editedAt ?? 0) && results.value.unchecked.length > 0 && checks.checkRest(),
+  { immediate: true },
+)
 // A student who moves on or asks for a check has finished typing.
 watch([step, checks.isCompiling], () => (isTyping.value = false))
 const failure = computed(() => (isSearchOpen.value ? search : checks).failure.value)
@@ -91,8 +97,9 @@ const isOutdated = computed(() => (isSearchOpen.value ? search : checks).isOutda
 /** The window is too narrow for two columns. The stylesheets use the same breakpoint. */
 const isSmall = useMediaQuery('(max-width: 900px)')
 const shows = (pane: Pane): boolean => !isSmall.value || tab.value === pane
-watch(failure, () => {
-  if (failure.value?.diagram) tab.value = 'picture'
+// Results checks tasks that the student hasn't read yet, so those still open on their text.
+watch([step, failure], ([current], [previous]) => {
+  if (current === previous && failure.value?.diagram) tab.value = 'picture'
 })
 const tabs = computed((): Pane[] => (task.value ? ['task', 'code', 'picture'] : ['code', 'picture']))
 watch([isSearchOpen, () => search.status.value?.kind], ([isOpen, kind]) => {
@@ -216,11 +223,15 @@ defineExpose({ flush: labWork.flush })
     :class="{ 'is-stacked': isStacked, 'has-code-drawer': hasCodeDrawer, 'is-code-closed': isCodeClosed }"
     :data-side-pane="hasCodeDrawer ? sidePane : undefined"
   >
-    <LabHeader v-bind="{ lab, drawer, drawers, outdated, isResults }" :passed="work.passed">
+    <LabHeader
+      v-bind="{ lab, drawer, drawers, outdated, isResults }"
+      :passed="work.passed"
+      :unchecked="results.unchecked"
+    >
       <LabStepper
         v-bind="{ lab, step, outdated }"
         :passed="work.passed"
-        :failed="checks.failed.value"
+        :failed="results.failed"
         :is-menu="isSmall"
         @go="showStep"
       />
@@ -323,7 +334,7 @@ defineExpose({ flush: labWork.flush })
           v-slot="{ isHidden }"
           :class="{ 'is-covered': drawer.name.value }"
           :failure="wrongAnswer ? undefined : failure"
-          v-bind="{ picture, isOutdated, drawer }"
+          v-bind="{ picture, isOutdated, drawer, source }"
         >
           <IncidentDesk
             v-if="hasDashboard"

@@ -1,16 +1,16 @@
 import { findProgram } from '../../course/labs/program.ts'
 import { Compiler } from '../../ui/labs/code/compiler.ts'
-import type { Files, Lab } from '../../ui/labs/code/labs.ts'
-import { changedFiles, splitFiles, type Work } from '../../ui/labs/code/work.ts'
+import { labs, type Files, type Lab } from '../../ui/labs/code/labs.ts'
+import { workStore } from '../../ui/labs/code/work-store.ts'
+import { allFiles, haveSameText, overlayFiles, withStarter, type Work } from '../../ui/labs/code/work.ts'
 import { downloadFile } from '../../ui/page/download-file.ts'
 import { pack, type FilesByLab } from './lab-archive.ts'
 import { strings } from './strings.ts'
-import { syncStatus } from './workspace/connect.ts'
 
 /** Downloads the files as one ZIP archive. Resolves to a warning if it lacks a file that they need, and otherwise ''. */
-export async function download(name: string, labs: FilesByLab): Promise<string> {
-  downloadFile(`${name}.zip`, pack(labs), 'application/zip')
-  const warnings = await Promise.all(Object.entries(labs).map(([lab, files]) => describeMissing(lab, files)))
+export async function download(name: string, filesByLab: FilesByLab): Promise<string> {
+  downloadFile(`${name}.zip`, pack(filesByLab), 'application/zip')
+  const warnings = await Promise.all(Object.entries(filesByLab).map(([lab, files]) => describeMissing(lab, files)))
   return warnings.filter(Boolean).join(' ')
 }
 
@@ -24,19 +24,37 @@ export async function describeMissing(lab: string, files: Files): Promise<string
   return missing.length === 0 ? '' : strings.files.missing(lab, missing)
 }
 
-export interface Loaded extends Pick<Work, 'files' | 'helpers'> {
-  /** Names the helpers that were left out, or is empty. */
-  readonly warning: string
+/** Returns a lab and its challenge, which are submitted together. The given one comes first. */
+export function relatedLabs(lab: Lab): Lab[] {
+  return [lab, ...labs.filter(({ id, challengeOf }) => challengeOf === lab.id || id === lab.challengeOf)]
 }
 
-/** Adds the files from an archive to a lab's work. A page that edits a workspace gets its helpers from the disk. */
-export function addLoaded({ id, starter }: Pick<Lab, 'id' | 'starter'>, work: Work, loaded: Files): Loaded {
-  const { own, helpers: added } = splitFiles(loaded, starter)
-  const files = { ...work.files, ...own }
-  const changed = Object.keys(changedFiles(work.helpers ?? {}, added))
-  const kind = syncStatus(id)?.kind
-  if (changed.length === 0) return { files, helpers: work.helpers, warning: '' }
-  if (kind === 'linked' || kind === 'failed')
-    return { files, helpers: work.helpers, warning: strings.files.helpersLeftOut(id, changed) }
-  return { files, helpers: { ...work.helpers, ...added }, warning: '' }
+/** Like {@link download}, for a lab's current files and any work on its related lab. */
+export function downloadLab(lab: Lab, work: Work): Promise<string> {
+  const related = relatedLabs(lab)
+    .slice(1)
+    .map(({ id, starter }) => [id, withStarter(workStore.read(id), starter)] as const)
+    .filter(([, { isUntouched }]) => !isUntouched)
+  const files = [[lab.id, work] as const, ...related].map(([id, each]) => [id, allFiles(each)])
+  return download(`peerlab-${lab.id}`, Object.fromEntries(files))
+}
+
+/** Saves the loaded files of these labs, and returns sentences that say what happened. */
+export function saveLoaded(loaded: readonly Lab[], found: FilesByLab): string {
+  const labsByResult = { loaded: [] as string[], replaced: [] as string[], skipped: [] as string[] }
+  for (const { id, starter } of loaded) {
+    // An archive of the whole course contains the starter code for every lab that the student hasn't worked on.
+    if (haveSameText({ ...starter, ...found[id] }, starter)) {
+      labsByResult.skipped.push(id)
+      continue
+    }
+    const work = withStarter(workStore.read(id), starter)
+    const updated = overlayFiles(work, found[id]!, starter)
+    workStore.write(id, { ...updated, loadedAt: Date.now() })
+    labsByResult.loaded.push(id)
+    if (updated.before !== undefined && updated.before !== work.before) labsByResult.replaced.push(id)
+  }
+  return (['loaded', 'replaced', 'skipped'] as const)
+    .flatMap((kind) => (labsByResult[kind].length === 0 ? [] : strings.list[kind](labsByResult[kind])))
+    .join(' ')
 }

@@ -1,21 +1,25 @@
 /** Lab files, keyed by lab ID. They're exported in the layout that `peerlab grade` and `peerlab class` expect. */
 import { strToU8, unzipSync, zipSync } from 'fflate'
-import { codeFile } from '../../compiler/labs/source-rules.ts'
-import { findProgram } from '../../course/labs/program.ts'
-import { decodeText } from '../../shared/decode-text.ts'
-import { isJunk } from '../../shared/junk-files.ts'
-import type { Files } from '../../ui/labs/code/labs.ts'
+import { isReleasedStarter } from '../../course/labs/released-starters.ts'
+import { UnusableCode, type CodeFile } from '../../course/labs/submission/code-file.ts'
+import { archiveFolder, sanitizePath, virtualFolder, type Entry } from '../../course/labs/submission/entry.ts'
+import { findMainFiles, inPreferredOrder, scriptExportPattern } from '../../course/labs/submission/main-files.ts'
+import { isNameVariant } from '../../course/labs/submission/name-variants.ts'
+import { scanFiles } from '../../course/labs/submission/scan.ts'
+import { scriptLayouts } from '../../course/labs/submission/script-layouts.ts'
+import type { Files, Lab } from '../../ui/labs/code/labs.ts'
+import { changedFiles, haveSameText } from '../../ui/labs/code/work.ts'
+import { strings } from './strings.ts'
 
 export type FilesByLab = { readonly [lab: string]: Files }
 
-/** The manifest fields that this module needs. */
-interface LabFiles {
-  readonly id: string
-  readonly files: readonly string[]
-}
+type LabFiles = Pick<Lab, 'id' | 'files' | 'exports' | 'parts' | 'starter'>
 
-/** No legitimate lab file comes close to this size. */
-const maxFileBytes = 512 * 1024
+export interface Unpacked {
+  readonly found: FilesByLab
+  /** Sentences about the files that were left out. */
+  readonly warnings: readonly string[]
+}
 
 /** Creates a ZIP archive with one directory per lab. */
 export function pack(labs: FilesByLab): Uint8Array<ArrayBuffer> {
@@ -25,52 +29,86 @@ export function pack(labs: FilesByLab): Uint8Array<ArrayBuffer> {
   return zipSync(Object.fromEntries(files)) as Uint8Array<ArrayBuffer>
 }
 
-/**
- * Extracts lab files, and the helpers that they import, from a ZIP archive or a single file. Like the grader, it accepts
- * the paths `<file>`, `<lab>/<file>`, and `labs/<lab>/<file>`. The last two forms may also be inside one wrapper directory.
- *
- * @param onTooLarge receives the path of each of those files that's left out because of its size
- */
-export function unpack(
-  name: string,
-  bytes: Uint8Array,
-  labs: readonly LabFiles[],
-  onTooLarge?: (path: string) => void,
-): FilesByLab {
+/** Finds each lab's program among files and ZIP archives, by the grader's rules. */
+export async function unpack(uploads: readonly File[], labs: readonly LabFiles[]): Promise<Unpacked> {
+  const entries = uploads.map(async (upload) => {
+    const bytes = new Uint8Array(await upload.arrayBuffer())
+    return fileEntry(upload.name, bytes.length, () => bytes)
+  })
+  const { files, unread } = await scanFiles(virtualFolder('', await Promise.all(entries)), unzip)
+  const problems = new Set(unread)
+  const warnings: string[] = []
   const found: Record<string, Files> = {}
-  const entries = name.toLowerCase().endsWith('.zip') ? unzip(bytes) : { [name]: bytes }
-  const sources = Object.keys(entries).filter((path) => path.endsWith('.ts'))
-  const wrapper = findWrapperDir(sources)
-  for (const path of sources) {
-    const [, folder, fileName = ''] = /^(?:(?:labs\/)?([^/]+)\/)?([^/]+)$/.exec(path.slice(wrapper.length)) ?? []
-    const lab = labs.find(({ id, files }) => files.includes(fileName) && (folder === undefined || folder === id))
-    if (lab === undefined) continue
-    const { files } = findProgram(fileName, (each) => {
-      const entry = path.slice(0, -fileName.length) + each
-      if (entries[entry] === null) onTooLarge?.(entry)
-      return entries[entry] ? decodeText(entries[entry]).text : undefined
-    })
-    if (fileName in files) found[lab.id] = { ...found[lab.id], ...files }
+  const programs = labs.flatMap((lab) => findPrograms(files, lab, labs, problems))
+  const helpers = new Set(programs.flatMap(({ used }) => used.slice(1)))
+  for (const lab of labs) {
+    // A helper such as `store.ts` may be named like another lab's main file.
+    const own = programs.filter(
+      (each) => each.lab === lab && (!helpers.has(each.main) || exportOf(lab).test(each.main.textOrEmpty)),
+    )
+    const edited = own.filter(({ texts }) => !isStarter(texts, lab))
+    const [best, ...others] = inPreferredOrder(edited.length > 0 ? edited : own, lab.id, () => lab.files[0]!)
+    const texts = best?.texts ?? findLoneFile(files, lab)
+    if (texts !== undefined) found[lab.id] = texts
+    const skipped = others.filter((other) => !haveSameText(other.texts, texts!)).flatMap(({ used }) => used)
+    const paths = new Set(skipped.filter((file) => !best!.used.includes(file)).map(({ path }) => path))
+    if (paths.size > 0) warnings.push(strings.files.otherVersions(best!.main.path, [...paths]))
   }
-  return found
+  return { found, warnings: [...problems].map(strings.files.problem).concat(warnings) }
 }
 
-/** A file that's too large has null for its content. */
-function unzip(bytes: Uint8Array): Record<string, Uint8Array | null> {
-  const tooLarge: Record<string, null> = {}
-  const entries = unzipSync(bytes, {
+const exportOf = ({ exports }: LabFiles): RegExp => scriptExportPattern(exports[0]!)
+
+function findPrograms(files: readonly CodeFile[], lab: LabFiles, labs: readonly LabFiles[], problems: Set<string>) {
+  return findMainFiles(files, { name: lab.files[0]!, pattern: exportOf(lab) }).flatMap((main) =>
+    scriptLayouts(main, files, lab, () => labs).flatMap((layout) => {
+      const { used, neighbors = [], entry } = layout.withMovedHelpers!()
+      // The editor also shows the lab's files that the code doesn't import yet.
+      const shown = [...[...neighbors].filter(([path]) => lab.files.indexOf(path) > 0), ...used]
+      try {
+        const texts = Object.fromEntries(shown.map(([path, { content }]) => [path, content.text]))
+        return { lab, main, used: [...used.values()], texts: entry ? { ...texts, [entry.path]: entry.text } : texts }
+      } catch (error) {
+        if (!(error instanceof UnusableCode)) throw error
+        problems.add(error.message)
+        return []
+      }
+    }),
+  )
+}
+
+function isStarter(texts: Files, { starter }: LabFiles): boolean {
+  return Object.entries(changedFiles(starter, texts)).every(([name, text]) => isReleasedStarter(name, text))
+}
+
+/** In a lab with several files, a student can also load just one of them. */
+function findLoneFile([file, ...others]: readonly CodeFile[], lab: LabFiles): Files | undefined {
+  if (!file?.textOrEmpty || others.length > 0) return undefined
+  const name = lab.files.slice(1).find((each) => isNameVariant(file.name, each))
+  return name === undefined ? undefined : { [name]: file.textOrEmpty }
+}
+
+/** Only lists the files, because the scan skips most of a large archive. */
+async function unzip(archiveName: string, bytes: Uint8Array): Promise<Entry> {
+  const sizes = new Map<string, number>()
+  unzipSync(bytes, {
     filter({ name, originalSize }) {
-      if (!codeFile.test(name) || isJunk(name) || name.includes('node_modules/')) return false
-      if (originalSize > maxFileBytes) tooLarge[name] = null
-      return originalSize <= maxFileBytes
+      sizes.set(name, originalSize)
+      return false
     },
   })
-  return { ...entries, ...tooLarge }
+  const files = [...sizes].flatMap(([name, size]) => {
+    const path = sanitizePath(name)
+    const extract = (): Uint8Array => unzipSync(bytes, { filter: (file) => file.name === name })[name]!
+    return path === undefined ? [] : { path, entry: fileEntry(path.at(-1)!, size, extract) }
+  })
+  return archiveFolder(archiveName, files)
 }
 
-/** Returns the wrapper directory that many archives have, or ''. A lab's own directory doesn't count as a wrapper. */
-function findWrapperDir(paths: readonly string[]): string {
-  const [top = ''] = /^[^/]+\//.exec(paths[0] ?? '') ?? []
-  const isWrapper = paths.every((path) => path.startsWith(top) && path.slice(top.length).includes('/'))
-  return isWrapper && top !== 'labs/' ? top : ''
+function fileEntry(name: string, size: number, extract: () => Uint8Array): Entry {
+  const read: Entry['read'] = (path, maxBytes) => {
+    if (size > maxBytes) throw new Error(strings.files.tooLarge(path, maxBytes))
+    return { bytes: extract(), time: 0 }
+  }
+  return { name, kind: 'file', entries: () => [], read }
 }

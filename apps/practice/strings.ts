@@ -53,8 +53,8 @@ export const strings = {
     intro: 'Intro',
     stretch: 'stretch',
     results: 'Results',
-    status: { open: 'to do', passed: 'passed', outdated: 'passed earlier', failed: 'failed' },
-    marks: { open: '', passed: ' ✓', outdated: '', failed: ' ✗' },
+    status: { open: 'not checked', later: 'to do', passed: 'passed', outdated: 'passed earlier', failed: 'failed' },
+    marks: { open: '', later: '', passed: ' ✓', outdated: '', failed: ' ✗' },
     position: (index: number, count: number) => `Task ${index + 1} of ${count}`,
     start: (index: number) => (index === 0 ? 'Start task 1' : `Continue with task ${index + 1}`),
     next: 'Next task',
@@ -71,15 +71,8 @@ export const strings = {
   results: {
     summary: (passed: number, all: number) =>
       passed < all ? `${passed} of ${all} tasks pass` : all === 1 ? 'The task passes' : `All ${all} tasks pass`,
-    outdated: {
-      changed: 'Your code has changed since the last check',
-      unchecked: 'This code hasn’t been checked yet',
-    },
-    needCheck: (count: number) =>
-      `${count} ${count === 1 ? 'task that passed earlier needs' : 'tasks that passed earlier need'} another check.`,
-    coreDone: 'Core done. All core tasks pass, and only stretch tasks remain.',
-    notYet: 'Your results appear once the core tasks pass',
-    checkAll: 'Check all tasks',
+    notYet: 'Remaining core tasks',
+    checkAgain: 'Check again',
     yours: 'Yours',
     builtIn: 'Built-in',
     limit: (limit: number) => `limit ${limit.toLocaleString('en')}`,
@@ -94,7 +87,7 @@ export const strings = {
     questions: 'Answer questions',
     stretch: 'Do the stretch tasks',
     download: 'Download to submit',
-    practiceOnly: 'This score is for practice. Your instructor grades the files that you submit.',
+    hiddenTests: 'Your instructor’s grade may also include hidden test cases with other seeds.',
   },
   watch: {
     loading: 'Loading your code…',
@@ -104,7 +97,9 @@ export const strings = {
     broken: (file: string) => `${file} doesn’t compile.`,
     next: 'Your terminal shows what to do next.',
   },
-  score: (points: number) => `${points} ${points === 1 ? 'point' : 'points'}`,
+  score: (points: number, suffix = '') => `${points}${suffix} ${points === 1 ? 'point' : 'points'}`,
+  noScore: 'No score yet',
+  unchecked: labs.overview.unchecked,
   invalidSettings: (problem: string) => `Couldn’t start the run: ${problem}`,
   check: 'Check',
   stop: 'Stop',
@@ -114,15 +109,15 @@ export const strings = {
     download: 'Download',
     downloadTitle: 'Download your files as a ZIP archive that you can submit',
     load: 'Load',
-    loadTitle: 'Load a .ts file or a ZIP archive that you downloaded earlier',
-    notFound: (name: string, file: string) =>
-      `No lab file found in ${name}. Expected ${file}, or a ZIP archive with it and its helpers.`,
-    unreadable: (name: string) => `Couldn’t read ${name} as a ZIP archive.`,
+    loadTitle: 'Load your code from its files or from a ZIP archive',
+    notFound: (names: string, file = 'a lab’s main file') =>
+      `No lab file found in ${names}. Expected ${file}, or a ZIP archive with it and its helpers.`,
+    problem: (problem: string) => `Couldn’t load everything: ${problem}.`,
+    otherVersions: (loaded: string, others: readonly string[]) =>
+      `Loaded ${loaded} instead of ${others.join(', ')}. To use another version, load it on its own.`,
     missing: (lab: string, imports: readonly string[]) =>
       `Your ${lab} code imports ${imports.join(', ')}, which the download doesn’t include. Submit every file that it imports.`,
-    tooLarge: (paths: readonly string[]) => `Didn’t load ${paths.join(', ')}, because the limit for a file is 512 KiB.`,
-    helpersLeftOut: (lab: string, paths: readonly string[]) =>
-      `Didn’t load ${paths.join(', ')}, because this page can’t save helper files. Copy your helpers from the archive to labs/${lab}.`,
+    tooLarge: (path: string, maxBytes: number) => `${path} is larger than ${Math.floor(maxBytes / 1024)} KiB`,
     checkLab: (lab: string) => `Check ${lab}`,
     starter: 'Reset to starter',
     undo: 'Undo and restore my file',

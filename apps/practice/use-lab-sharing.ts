@@ -1,6 +1,6 @@
 import { computed, onMounted, onScopeDispose, shallowRef, watch } from 'vue'
 import { headlineText } from '../../course/failures/headline.ts'
-import { compileRule, helpLimits, type FailingTask } from '../../stage/protocol/lab-board.ts'
+import { hasRun, helpLimits, type FailingTask } from '../../stage/protocol/lab-board.ts'
 import { LabReporter, type ReporterStatus } from '../../stage/protocol/lab-reporter.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import type { TaskCheck } from './checks/use-task-check.ts'
@@ -31,7 +31,7 @@ export function useLabSharing(lab: Lab, { work, source, compileProblem }: LabWor
     const fingerprint = JSON.stringify([result, source.value])
     if (fingerprint !== lastReport) void reporter.value?.report({ ...result, error: currentError.value })
     lastReport = fingerprint
-    isCompileReported = failure?.rule === compileRule
+    isCompileReported = !hasRun(failure?.rule)
     if (!isCompileReported) lastRun = failure
   }
 
@@ -53,7 +53,7 @@ export function useLabSharing(lab: Lab, { work, source, compileProblem }: LabWor
       return
     }
     const task = lab.tasks.find(({ id }) => !work.value.passed.includes(id)) ?? lab.tasks.at(-1)!
-    const timer = setTimeout(() => report({ task: task.id, rule: compileRule }), compileGraceMs)
+    const timer = setTimeout(() => report({ task: task.id, rule: checks.refusalRule.value }), compileGraceMs)
     onCleanup(() => clearTimeout(timer))
   })
 

@@ -18,8 +18,9 @@ import {
   editFiles,
   haveSameText,
   mergeCounts,
+  overlayFiles,
   replaceFiles,
-  splitFiles,
+  resultsOf,
   withStarter,
   type Version,
   type Work,
@@ -30,7 +31,7 @@ const debounceMs = 180
 
 export type LabWork = ReturnType<typeof useWork>
 
-type Change = Partial<Pick<Work, 'files' | 'passed' | 'digests' | 'hints' | 'guesses'>>
+type Change = Partial<Pick<Work, 'files' | 'passed' | 'digests' | 'failures' | 'hints' | 'guesses'>>
 
 /**
  * A student's work in one lab. It's saved after every change, and follows what other tabs and the workspace's sync
@@ -103,12 +104,16 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
     const latest = applyEdits(readLatest(), changedFiles(saved.files, pending.files ?? {}))
     const passed = pending.passed ?? latest.passed
     const digests = pending.digests ?? latest.digests
+    const failures = pending.failures ?? latest.failures
     const hints = mergeCounts(latest.hints, pending.hints ?? {})
     const guesses = pending.guesses ? { ...latest.guesses, ...pending.guesses } : latest.guesses
     // A student who edits the starter has seen the reset. A conflict's notice stays, since it can appear while they type.
     const syncNotice = pending.files !== undefined && latest.syncNotice === 'reset' ? undefined : latest.syncNotice
     pending = {}
-    isSaved.value = workStore.write(lab.id, update({ ...latest, passed, digests, hints, guesses, syncNotice }))
+    isSaved.value = workStore.write(
+      lab.id,
+      update({ ...latest, passed, digests, failures, hints, guesses, syncNotice }),
+    )
   }
 
   function applyEdits(latest: Work, edits: Files): Work {
@@ -147,21 +152,13 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   }
 
   /** Replaces the files that have these names, and keeps the current files in the version history. */
-  function replace(files: Files, helpers?: Files): void {
-    save((latest) => ({
-      ...replaceFiles(latest, { ...latest.files, ...files }, lab.starter, helpers),
-      syncNotice: undefined, // It says what's in the editor, which is about to change.
-    }))
+  function replace(files: Files): void {
+    save((latest) => overlayFiles(latest, files, lab.starter))
   }
 
   function undo(): void {
     const { before } = work.value
-    if (before === undefined) return
-    const { own, helpers } = splitFiles(before, lab.starter)
-    save((latest) => ({
-      ...replaceFiles(latest, own, lab.starter, latest.helpers && { ...latest.helpers, ...helpers }),
-      before: undefined,
-    }))
+    if (before !== undefined) save((latest) => ({ ...overlayFiles(latest, before, lab.starter), before: undefined }))
   }
 
   function deleteVersion({ files }: Version): void {
@@ -198,6 +195,8 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
     uncheckedLabs: course.filter(({ id }) => parts.unchecked.includes(id)),
     source,
     isStarter,
+    digest,
+    results: computed(() => resultsOf(lab, work.value, digest.value)),
     outdated: computed(() => findOutdated(lab, work.value, () => digest.value)),
     compiled,
     code,

@@ -70,8 +70,13 @@ export function withoutOptional(manifests: readonly Manifest[]): readonly Manife
   return required.length > 0 ? required : manifests
 }
 
-export function maxPoints({ tasks }: Manifest): number {
+export function maxPoints({ tasks }: Pick<Manifest, 'tasks'>): number {
   return tasks.reduce((sum, { points }) => sum + points, 0)
+}
+
+/** Each task earns all of its points or none, whatever the other tasks do. */
+export function pointsFor({ tasks }: Pick<Manifest, 'tasks'>, passed: readonly string[]): number {
+  return maxPoints({ tasks: tasks.filter(({ id }) => passed.includes(id)) })
 }
 
 /** The names of all files that students receive to edit, graded or not. */

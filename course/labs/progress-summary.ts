@@ -1,4 +1,4 @@
-import type { Manifest } from './manifest.ts'
+import { maxPoints, pointsFor, type Manifest } from './manifest.ts'
 import { findOutdated, type Outdated, type Passes } from './passes.ts'
 
 /** The student's progress in one lab. */
@@ -11,6 +11,8 @@ export interface LabProgress {
   readonly maxPoints?: number
   /** Set if some of those tasks haven't passed on the current code. */
   readonly outdated?: Outdated['reason'] | undefined
+  /** The number of tasks without a result on the current code, if any. Only the practice site records that. */
+  readonly unchecked?: number
 }
 
 /** @param readDigest returns the digest of the student's current code */
@@ -21,12 +23,11 @@ export function summarizeProgress(
 ): LabProgress {
   const { graded, tasks } = lab
   const done = tasks.filter(({ id }) => passes.passed.includes(id))
-  const sum = (subset: Manifest['tasks']): number => subset.reduce((total, { points }) => total + points, 0)
   const outdated = findOutdated(lab, passes, readDigest)
   return {
     passed: done.length,
     tasks: tasks.length,
-    ...(graded && { points: sum(done), maxPoints: sum(tasks) }),
+    ...(graded && { points: pointsFor(lab, passes.passed), maxPoints: maxPoints(lab) }),
     ...(outdated && { outdated: outdated.reason }),
   }
 }

@@ -37,7 +37,7 @@ export type LabSnapshot =
       readonly revision: string
       /** Leaves out any file that's missing. */
       readonly work: SharedWork
-      /** The files that the student has added and imported. The page runs and downloads them, but never edits them. */
+      /** The files that the student has added and imported. The page can replace them, but has no editor for them. */
       readonly helpers?: SharedWork['files']
       /** The files that are neither UTF-8 nor UTF-16, so their text is a guess. */
       readonly legacyEncoded?: readonly string[]
@@ -50,7 +50,7 @@ export interface LabWrite {
   readonly lab: string
   /** The revision of the snapshot that the change is based on. */
   readonly revision: string
-  /** Has only the files that changed. */
+  /** Has only the files that changed, which may include helpers. */
   readonly work: SharedWork
   /** Set when the files are replaced rather than edited, as in a reset. */
   readonly needsBackup: boolean

@@ -77,7 +77,8 @@ describe.each(encodings)('a file saved %s', (_, save) => {
     expect(lines(source)).toEqual(lines(text))
     expect(code).toContain('"Zo\\xEB"')
     expect((await bundleLab(lab, name)).code).toContain('"Zo\\xEB"')
-    expect(unpack(name, readFileSync(join(lab, name)), [{ id, files }])[id]).toEqual({ [name]: source })
+    const { found } = await unpack([new File([save(text)], name)], [{ id, files, exports, starter: {} }])
+    expect(found[id]).toEqual({ [name]: source })
   })
 
   it('sweep results in this encoding can be merged and resumed', async () => {

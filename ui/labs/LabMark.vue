@@ -21,11 +21,12 @@ const share = computed(() => {
 })
 const statusText = computed(() => {
   if (props.progress === undefined) return strings.overview.ready
-  const { passed, outdated } = props.progress
+  const { passed, tasks, outdated, unchecked } = props.progress
   const score = props.isChallenge
     ? describeMedal(medalOf(medals.slice(0, passed)))
     : strings.overview.progress(props.progress)
-  if (outdated === undefined) return score
+  if (outdated === undefined && unchecked === undefined) return score
+  if (outdated === undefined) return `${passed > 0 ? `${score}, ` : ''}${strings.overview.unchecked(unchecked!, tasks)}`
   return outdated === 'unchecked' && props.isRoomy
     ? `${score} (${describeOutdated(outdated)})`
     : describeOutdated(outdated)

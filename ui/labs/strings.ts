@@ -10,6 +10,8 @@ export const strings = {
   },
   overview: {
     ready: 'ready',
+    unchecked: (count: number, all: number) =>
+      count === all ? 'not checked' : `${count} ${count === 1 ? 'task' : 'tasks'} not checked`,
     progress: ({ passed, tasks, points, maxPoints }: LabProgress) =>
       points === undefined
         ? `${passed} of ${tasks} ${tasks === 1 ? 'task' : 'tasks'}`

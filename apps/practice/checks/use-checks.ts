@@ -1,72 +1,87 @@
-import { computed, onScopeDispose, ref, shallowReactive, shallowRef } from 'vue'
+import { onScopeDispose, ref, shallowReactive, shallowRef } from 'vue'
 import { drawInfiniteLoop, type FailureDiagram, type Verdict } from '@peerlab/engine/judging'
-import { gradeInWorker } from './grade-in-worker.ts'
+import { checkerRule, compileRule } from '../../../stage/protocol/lab-board.ts'
+import { gradeInWorker, type GradingResult } from './grade-in-worker.ts'
 import type { LabCode } from '../../../ui/labs/code/messages.ts'
 import { sandboxes } from '../run-place.ts'
 import { strings } from '../strings.ts'
 
+/** A task that timed out. It has a diagram if the infinite loop's line is known. */
+interface Timeout {
+  readonly task: string
+  readonly status: 'timed-out'
+  readonly diagram: FailureDiagram | undefined
+}
+
+/** Why a check ended without a verdict. */
+interface CheckError {
+  readonly message: string
+  readonly diagram?: FailureDiagram | undefined
+  /** For the presenter's lab board. With `compileRule`, the code doesn't load, so it can't pass any task. */
+  readonly rule: string | undefined
+}
+
+/** Any other error before the first task is the checker's own. */
+const loadErrorPrefix = 'Your file threw an error while loading'
+
 /** Runs a lab's checks one task at a time. Starting a new check cancels the one in progress. */
 export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => void) {
-  const verdicts = shallowReactive(new Map<string, Verdict>())
+  const verdicts = shallowReactive(new Map<string, Verdict | Timeout>())
   const current = ref<string>()
   const isRunning = ref(false)
-  /** An error that prevented the checks from finishing. */
-  const errorMessage = ref<string>()
-  /** Set if that error is an infinite loop whose line is known. */
-  const loopDiagram = shallowRef<FailureDiagram>()
+  const error = shallowRef<CheckError>()
   const printed = ref('')
   const checkedCode = shallowRef<LabCode>()
-  const failed = computed(() => [
-    ...[...verdicts.values()].filter(({ status }) => status !== 'passed').map(({ task }) => task),
-    ...(!isRunning.value && current.value !== undefined ? [current.value] : []),
-  ])
   let controller = new AbortController()
   sandboxes.prepare()
 
   /**
    * Resolves to false if the check was canceled.
    *
-   * @param tasks the tasks to check. Defaults to all of them.
+   * @param outlastsTimeouts whether to go on after a task times out, as the grader does
    */
-  async function check(code: LabCode, tasks?: readonly string[]): Promise<boolean> {
+  async function check(code: LabCode, tasks: readonly string[], outlastsTimeouts = false): Promise<boolean> {
     controller.abort()
     const { signal } = (controller = new AbortController())
-    verdicts.clear()
+    if (code !== checkedCode.value) verdicts.clear()
+    for (const task of tasks) verdicts.delete(task)
     printed.value = ''
-    errorMessage.value = undefined
-    loopDiagram.value = undefined
-    current.value = undefined
+    error.value = undefined
     isRunning.value = true
     checkedCode.value = code
-    const result = await gradeInWorker({ kind: 'judge', code, tasks }, signal, {
-      onTaskStart: (task) => (current.value = task),
-      onVerdict: (verdict) => {
-        verdicts.set(verdict.task, verdict)
-        onTaskResult(verdict.task, verdict.status === 'passed')
-      },
-      onOutput: (text) => (printed.value += `${text}\n`),
-    })
-    if (signal.aborted) return false
-    isRunning.value = false
-    if (result.kind === 'broken') errorMessage.value = result.message
-    if (result.kind === 'hung') {
-      errorMessage.value = strings.checks.hung
-      loopDiagram.value = result.loop && drawInfiniteLoop(result.loop)
-      // The last task is the one that the student asked about, so it can't keep an earlier pass.
-      for (const task of new Set([current.value, tasks?.at(-1)]))
-        if (task !== undefined && !verdicts.has(task)) onTaskResult(task, false)
-    } else current.value = undefined
+    let remaining = tasks
+    while (remaining.length > 0) {
+      current.value = undefined
+      const result = await gradeInWorker({ kind: 'judge', code, tasks: remaining }, signal, {
+        onTaskStart: (task) => (current.value = task),
+        onVerdict: addVerdict,
+        onOutput: (text) => (printed.value += `${text}\n`),
+      })
+      if (signal.aborted) return false
+      const hasTimedOut = result.kind !== 'done' && explainEarlyEnd(result)
+      remaining = hasTimedOut && outlastsTimeouts ? remaining.filter((task) => !verdicts.has(task)) : []
+    }
+    stop()
     return true
   }
 
-  /** Drops the failures of these tasks. */
-  function forgetFailures(tasks: readonly string[]): void {
-    for (const task of failed.value.filter((id) => tasks.includes(id))) {
-      verdicts.delete(task)
-      if (task !== current.value) continue
-      current.value = undefined
-      errorMessage.value = undefined
+  function addVerdict(verdict: Verdict | Timeout): void {
+    verdicts.set(verdict.task, verdict)
+    onTaskResult(verdict.task, verdict.status === 'passed')
+  }
+
+  /** Returns true if only the current task is to blame. */
+  function explainEarlyEnd(result: Exclude<GradingResult, { kind: 'done' }>): boolean {
+    const task = current.value
+    if (result.kind === 'broken') {
+      const rule = result.message.startsWith(loadErrorPrefix) ? compileRule : checkerRule
+      error.value = { message: result.message, rule: task === undefined ? rule : undefined }
+      return false
     }
+    const diagram = result.loop && drawInfiniteLoop(result.loop)
+    if (task === undefined) error.value = { message: strings.checks.hung, diagram, rule: compileRule }
+    else addVerdict({ task, status: 'timed-out', diagram })
+    return task !== undefined
   }
 
   function stop(): void {
@@ -76,19 +91,7 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
   }
   onScopeDispose(stop)
 
-  return {
-    verdicts,
-    failed,
-    current,
-    isRunning,
-    errorMessage,
-    loopDiagram,
-    printed,
-    checkedCode,
-    check,
-    forgetFailures,
-    stop,
-  }
+  return { verdicts, current, isRunning, error, printed, checkedCode, check, stop }
 }
 
 export type Checks = ReturnType<typeof useChecks>

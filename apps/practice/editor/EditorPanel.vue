@@ -5,7 +5,7 @@ import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
 import { allFiles } from '../../../ui/labs/code/work.ts'
 import FilePicker from '../FilePicker.vue'
-import { addLoaded, download } from '../files.ts'
+import { download, downloadLab } from '../files.ts'
 import LabTabs from '../LabTabs.vue'
 import PopupMenu from '../PopupMenu.vue'
 import { linkTo } from '../steps/steps.ts'
@@ -41,24 +41,25 @@ async function openTask(): Promise<void> {
 }
 watch(() => task, openTask, { immediate: true })
 
-// A warning about helpers may no longer hold once they've arrived.
-watch(
-  () => Object.keys(work.value.helpers ?? {}),
-  (paths, before) => {
-    if (paths.some((path) => !before.includes(path))) fileError.value = ''
-  },
-  { flush: 'sync' },
-)
-
-function load(loaded: Files, archiveWarning = ''): void {
-  const { files, helpers, warning } = addLoaded(lab, work.value, loaded)
-  replace(files, helpers)
-  fileError.value = `${archiveWarning} ${warning}`.trim()
+function restore(files: Files): void {
+  replace(files)
+  fileError.value = ''
   void openTask()
 }
 
-async function downloadFiles(name: string, files: Files): Promise<void> {
-  fileError.value = await download(name, { [lab.id]: allFiles({ ...work.value, files }) })
+function onLoad(status: string): void {
+  // The editor already shows this lab's new code, and History has the old.
+  const obvious = `${strings.list.loaded([lab.id])} ${strings.list.replaced([lab.id])}`
+  fileError.value = obvious.startsWith(status) ? '' : status
+  void openTask()
+}
+
+async function exportVersion(files: Files): Promise<void> {
+  fileError.value = await download(`peerlab-${lab.id}-earlier`, { [lab.id]: allFiles({ ...work.value, files }) })
+}
+
+async function downloadFiles(): Promise<void> {
+  fileError.value = await downloadLab(lab, work.value)
 }
 
 function onChange(text: string): void {
@@ -93,7 +94,7 @@ defineExpose({
           <template #label>{{ strings.files.history }}</template>
           <template #default="{ close }">
             <div class="actions">
-              <button type="button" class="button" :disabled="isStarter" @click="(close(), load(lab.starter))">
+              <button type="button" class="button" :disabled="isStarter" @click="(close(), restore(lab.starter))">
                 {{ strings.files.starter }}
               </button>
               <button v-if="work.before" type="button" class="button" @click="(close(), undo(), openTask())">
@@ -103,25 +104,14 @@ defineExpose({
             <VersionList
               :lab="lab"
               :versions="work.versions ?? []"
-              @restore="(close(), load($event.files))"
-              @export="downloadFiles(`peerlab-${lab.id}-earlier`, $event.files)"
+              @restore="(close(), restore($event.files))"
+              @export="exportVersion($event.files)"
               @delete="deleteVersion"
             />
           </template>
         </PopupMenu>
-        <FilePicker
-          :labs="[lab]"
-          :label="strings.files.load"
-          is-quiet
-          @load="(found, warning) => load(found[lab.id]!, warning)"
-          @trouble="fileError = $event"
-        />
-        <button
-          type="button"
-          class="quiet"
-          :title="strings.files.downloadTitle"
-          @click="downloadFiles(`peerlab-${lab.id}`, work.files)"
-        >
+        <FilePicker :lab :label="strings.files.load" @done="onLoad" />
+        <button type="button" class="quiet" :title="strings.files.downloadTitle" @click="downloadFiles">
           {{ strings.files.download }}
         </button>
       </div>

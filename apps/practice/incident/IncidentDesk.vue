@@ -24,7 +24,7 @@ const { lab, labWork, step } = defineProps<{
 const emit = defineEmits<{ restart: []; openTask: []; openCode: [line?: SourceLine] }>()
 
 const { work, code, compileProblem, codeNow } = labWork
-const seed = useIncidentSeed(lab)
+const seed = useIncidentSeed(lab, work)
 const { incident, answers, otherSeed, commands, answer, startOver } = useDiagnosis(lab, labWork, seed)
 
 // The points were for answers that a reset has just removed.
@@ -94,7 +94,7 @@ defineExpose({
       <div v-if="otherSeed" class="board-card board-action board-form" role="alert">
         <b class="panel-title">{{ strings.otherSeed(otherSeed, seed) }}</b>
         <span>{{ strings.oldFix }}</span>
-        <button type="button" class="board-control is-primary" @click="(startOver(lab.starter), emit('restart'))">
+        <button type="button" class="board-control" @click="(startOver(lab.starter), emit('restart'))">
           {{ strings.clearAll }}
         </button>
         <button type="button" class="board-control" @click="(startOver(), emit('restart'))">

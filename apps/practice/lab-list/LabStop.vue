@@ -47,6 +47,9 @@ const nextTask = computed(() => tasks.value.find(({ isPassed }) => !isPassed))
         <i v-for="{ id, isPassed } of dashes" :key="id" :class="{ 'is-passed': isPassed }"></i>
       </span>
       <span v-if="outdated" class="stop-topic">{{ describeOutdated(outdated) }}</span>
+      <span v-else-if="stop.progress.unchecked === stop.tasks.length" class="stop-topic">{{
+        describeOutdated('unchecked')
+      }}</span>
       <template v-if="isCurrent">
         <span v-if="nextTask" class="stop-next">{{ strings.list.next(nextTask.title) }}</span>
         <span class="button is-main">{{ stop.isStarted ? strings.list.resume : strings.list.start }}</span>

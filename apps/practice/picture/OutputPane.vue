@@ -9,11 +9,12 @@ import type { Drawer } from '../use-drawer.ts'
 import PicturePane from './PicturePane.vue'
 import type { Picture } from './use-picture.ts'
 
-const { failure, picture } = defineProps<{
+const { failure, picture, source } = defineProps<{
   picture: Picture
   failure: Failure | undefined
   isOutdated: boolean
   drawer: Drawer
+  source: string
 }>()
 
 /** The dimmed picture already explains a compile error. */
@@ -25,6 +26,12 @@ watch(
   () => failure,
   () => (showsFailure.value = hasFailure.value),
   { immediate: true },
+)
+// A dashboard replays its outage after each edit, which the old failure would cover.
+watch(
+  () => source,
+  () => (showsFailure.value &&= picture.scene.value !== undefined),
+  { flush: 'post' },
 )
 
 const pictureLabel = computed(() => {

@@ -8,11 +8,7 @@ import { splitTitle } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
 import { syncStatus } from '../workspace/connect.ts'
 
-const { lab } = defineProps<{
-  lab: Lab
-  /** Set if the page has a more urgent button. */
-  isSecondary?: boolean
-}>()
+const { lab } = defineProps<{ lab: Lab }>()
 
 const next = labs.find((each) => each.id > lab.id && !isExtra(each))
 const command = liveCommand(lab.id)
@@ -33,13 +29,13 @@ const command = liveCommand(lab.id)
         <h3>{{ splitTitle(next.title).name }}</h3>
         <p>{{ splitTitle(next.title).goal }}</p>
       </div>
-      <a class="button" :class="{ 'is-main': !command && !isSecondary }" :href="`#${next.id}`">
+      <a class="button" :class="{ 'is-main': !command }" :href="`#${next.id}`">
         <span>{{ strings.results.start(next.id) }}</span> <LabIcon name="next" />
       </a>
     </template>
     <template v-else>
       <h3>{{ strings.results.lastLab }}</h3>
-      <a class="button" :class="{ 'is-main': !isSecondary }" href="#">{{ strings.back }}</a>
+      <a class="button is-main" href="#">{{ strings.back }}</a>
     </template>
   </div>
 </template>

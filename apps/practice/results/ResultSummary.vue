@@ -1,29 +1,25 @@
-<!-- Says how many tasks pass on the current code, once the core tasks have passed. -->
+<!-- Says how many tasks pass on the current code, and what they earn. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Outdated } from '../../../course/labs/passes.ts'
+import { maxPoints, pointsFor } from '../../../course/labs/manifest.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
+import { scoreOf, type Standing } from '../score.ts'
 import StatusMark from '../steps/StatusMark.vue'
 import { strings } from '../strings.ts'
 
-const { lab, passed } = defineProps<{
-  lab: Lab
-  passed: readonly string[]
-  outdated?: Outdated | undefined
-}>()
+const props = defineProps<Standing & { lab: Lab }>()
 
-const hasCore = lab.tasks.some(({ tier }) => tier !== 'stretch')
-const passCount = computed(() => lab.tasks.filter(({ id }) => passed.includes(id)).length)
+const score = computed(() => scoreOf(props.lab, props))
 </script>
 
 <template>
-  <p v-if="outdated" class="summary soft" role="status">
-    <StatusMark passed is-outdated /><b>{{ strings.results.outdated[outdated.reason] }}</b>
-    <span>{{ strings.results.needCheck(outdated.tasks.length) }}</span>
-  </p>
-  <p v-else class="summary is-current" role="status">
-    <StatusMark passed /><b>{{ strings.results.summary(passCount, lab.tasks.length) }}</b>
-    <span v-if="hasCore && passCount < lab.tasks.length">{{ strings.results.coreDone }}</span>
+  <p v-if="score.caveat" class="summary soft" role="status"><b>{{ score.text }}</b><span>{{ score.caveat }}</span></p>
+  <p v-else class="summary" :class="{ 'is-current': score.earned.length > 0 }" role="status">
+    <StatusMark :passed="score.earned.length > 0" /><b>{{
+      strings.results.summary(score.earned.length, lab.tasks.length)
+    }}</b>
+    <span v-if="lab.graded">{{ strings.points(pointsFor(lab, score.earned), maxPoints(lab)) }}</span>
+    <span v-else-if="lab.challengeOf">{{ score.text }}</span>
   </p>
 </template>
 

@@ -1,7 +1,7 @@
-<!-- The lab's last step. Until the core tasks pass, it lists the ones that are left. The slot has the search. -->
+<!-- The lab's last step, which checks every task that has no result yet. The slot has the search. -->
 <script setup lang="ts">
-import { computedAsync } from '@vueuse/core'
-import { computed, ref } from 'vue'
+import { computedAsync, createReusableTemplate } from '@vueuse/core'
+import { computed, ref, watch } from 'vue'
 import { describeScoreSeed } from '../../../course/labs/incident-seed.ts'
 import { labPredictions } from '../../../ui/labs/code/lab-predictions.ts'
 import { labs, type Lab } from '../../../ui/labs/code/labs.ts'
@@ -9,7 +9,7 @@ import { allFiles } from '../../../ui/labs/code/work.ts'
 import type { TaskCheck } from '../checks/use-task-check.ts'
 import CodeText from '../CodeText.vue'
 import { sentenceOf } from '../failure/failure.ts'
-import { describeMissing, download } from '../files.ts'
+import { describeMissing, downloadLab } from '../files.ts'
 import { postmortemOf } from '../picture/scene-of.ts'
 import type { Picture } from '../picture/use-picture.ts'
 import PostmortemView from '../PostmortemView.vue'
@@ -30,28 +30,41 @@ const { lab, labWork, checks } = defineProps<{
   drawer: Drawer
 }>()
 
-const { work, code, outdated } = labWork
-const { isRunning, isOutdated, current, failure } = checks
+const { work, code, digest, results, outdated, compileProblem } = labWork
+const { isCompiling, isRunning, isOutdated, current, failure } = checks
+const isChecking = computed(() => isCompiling.value || isRunning.value)
+
+/** Each version of the code gets one attempt, so that a checker that can't start isn't retried forever. */
+let attemptedDigest: string | undefined
+watch(
+  [digest, isChecking],
+  () => {
+    if (isChecking.value || results.value.unchecked.length === 0 || attemptedDigest === digest.value) return
+    attemptedDigest = digest.value
+    void checks.checkRest()
+  },
+  { immediate: true },
+)
+
 const challenge = labs.find(({ challengeOf }) => challengeOf === lab.id)
-const openTask = computed(() => lab.tasks.findIndex(({ id }) => !work.value.passed.includes(id)))
-const isCoreDone = computed(() => passesCore(lab, work.value.passed))
+const openTask = computed(() => lab.tasks.findIndex(({ id }) => results.value.failed.includes(id)))
+const isCoreDone = computed(() =>
+  passesCore(
+    lab,
+    work.value.passed.filter((id) => !results.value.failed.includes(id)),
+  ),
+)
 /** Leaves out a failure of earlier code, and that of a remaining stretch task, which its own step explains. */
 const trouble = computed(() => {
   const isStretch = lab.tasks.some(({ id, tier }) => id === failure.value?.task && tier === 'stretch')
-  return isOutdated.value || (isCoreDone.value && isStretch) ? undefined : failure.value
+  if (!failure.value || isOutdated.value || (isCoreDone.value && isStretch)) return compileProblem.value
+  return `${failure.value.heading}. ${sentenceOf(failure.value)}`
 })
-const offersCheck = computed(() => outdated.value !== undefined || isRunning.value)
-const checkLabel = computed(() => (isRunning.value ? strings.checks.working(current.value) : strings.results.checkAll))
 const seedNote = computed(
-  () =>
-    lab.assignsSeed &&
-    work.value.passed.length > 0 &&
-    outdated.value === undefined &&
-    describeScoreSeed(work.value.files[lab.files[0]!]!),
+  () => lab.assignsSeed && results.value.passed.length > 0 && describeScoreSeed(work.value.files[lab.files[0]!]!),
 )
-const outdatedNote = computed(() => outdated.value && `${strings.results.outdated[outdated.value.reason]}.`)
 const missingNote = computedAsync(() => describeMissing(lab.id, allFiles(work.value)))
-const downloadLab = (): void => void download(`peerlab-${lab.id}`, { [lab.id]: allFiles(work.value) })
+const [DefineStanding, Standing] = createReusableTemplate()
 const postmortem = postmortemOf(lab)
 const revealed = ref<readonly string[]>([])
 /** The run's numbers could give away the answer to such a prediction. */
@@ -62,7 +75,22 @@ const hasOpenPrediction = computed(() =>
 
 <template>
   <div class="results-step" tabindex="-1">
-    <p v-if="trouble" class="trouble" role="alert"><CodeText :text="`${trouble.heading}. ${sentenceOf(trouble)}`" /></p>
+    <DefineStanding>
+      <div class="standing">
+        <ResultSummary v-bind="{ lab, outdated }" :passed="work.passed" :unchecked="results.unchecked" />
+        <span v-if="isChecking" class="soft">{{ strings.checks.working(current) }}</span>
+        <button
+          v-else-if="results.passed.length < lab.tasks.length"
+          type="button"
+          class="text-link"
+          @click="checks.checkRest()"
+        >
+          {{ strings.results.checkAgain }}
+        </button>
+      </div>
+      <p class="soft note">{{ [strings.results.hiddenTests, seedNote].filter(Boolean).join(' ') }}</p>
+    </DefineStanding>
+    <p v-if="trouble" class="trouble" role="alert"><CodeText :text="trouble" /></p>
     <LabResults
       v-if="isCoreDone"
       v-bind="{ lab, picture, code }"
@@ -70,19 +98,13 @@ const hasOpenPrediction = computed(() =>
       @debug="drawer.debug"
     >
       <template #summary>
-        <div class="standing">
-          <ResultSummary v-bind="{ lab, outdated }" :passed="work.passed" />
-          <button v-if="offersCheck" type="button" class="button is-main" @click="checks.check()">
-            {{ checkLabel }}
-          </button>
-        </div>
-        <p v-if="seedNote" class="soft note">{{ seedNote }}</p>
+        <Standing />
       </template>
       <template v-if="labPredictions(lab.id).length > 0" #predictions>
         <SettledPredictions v-model:revealed="revealed" :lab="lab.id" :lab-work="labWork" @see="drawer.play" />
       </template>
       <slot />
-      <NextSteps :lab="lab" :is-secondary="offersCheck" />
+      <NextSteps :lab="lab" />
       <p class="links">
         <button v-if="lab.graded && !postmortem" type="button" class="text-link" @click="drawer.open('questions')">
           {{ strings.results.questions }}
@@ -92,28 +114,30 @@ const hasOpenPrediction = computed(() =>
         <button v-if="lab.text.outro" type="button" class="text-link" @click="drawer.open('explore')">
           {{ strings.drawers.explore }}
         </button>
-        <button type="button" class="text-link" @click="downloadLab">{{ strings.results.download }}</button>
+        <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ strings.results.download }}</button>
       </p>
       <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
-      <p class="soft note">{{ outdatedNote ?? strings.results.practiceOnly }}</p>
     </LabResults>
     <div v-else class="remaining">
+      <Standing />
       <h2>{{ strings.results.notYet }}</h2>
       <ul>
         <template v-for="({ id, title, tier }, i) of lab.tasks" :key="id">
-          <li v-if="tier !== 'stretch' && !work.passed.includes(id)"><a :href="linkTo(lab, i)">{{ title }}</a></li>
+          <li v-if="tier !== 'stretch' && !results.passed.includes(id)">
+            <a :href="linkTo(lab, i)">{{ title }}</a>
+            <span class="soft">{{
+              ` (${strings.steps.status[results.failed.includes(id) ? 'failed' : 'open']})`
+            }}</span>
+          </li>
         </template>
       </ul>
-      <p v-if="outdatedNote" class="soft note">{{ outdatedNote }}</p>
       <p class="links">
-        <button type="button" class="button is-main" @click="checks.check()">{{ checkLabel }}</button>
-        <button type="button" class="text-link" @click="downloadLab">{{ strings.results.download }}</button>
+        <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ strings.results.download }}</button>
         <button v-if="lab.text.outro" type="button" class="text-link" @click="drawer.open('explore')">
           {{ strings.drawers.explore }}
         </button>
       </p>
       <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
-      <p v-if="seedNote" class="soft note">{{ seedNote }}</p>
       <PostmortemView v-if="postmortem" :postmortem="postmortem" :is-solved="false" />
     </div>
   </div>
@@ -130,6 +154,9 @@ const hasOpenPrediction = computed(() =>
   flex-wrap: wrap;
   align-items: center;
   gap: 4px 16px;
+}
+.standing {
+  font-size: 15px;
 }
 .links {
   margin: 10px 0 4px;

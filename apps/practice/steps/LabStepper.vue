@@ -22,17 +22,20 @@ const results = lab.tasks.length
 const firstStretch = lab.tasks.findIndex(({ tier }) => tier === 'stretch')
 // Results checks every task, but a failing stretch task is no error until the student turns to those.
 const isOnStretchTask = computed(() => lab.tasks[step]?.tier === 'stretch')
-// Work on a new task outdates the earlier ones with every keystroke, and its next check covers them anyway.
-const isOnOpenTask = computed(() => step >= 0 && step < results && !passed.includes(lab.tasks[step]!.id))
 const tasks = computed(() =>
   lab.tasks.map((task, i) => {
-    const hasFailed = failed.includes(task.id) && (task.tier !== 'stretch' || isOnStretchTask.value)
-    const isOutdated = outdated?.tasks.includes(task.id) && !(isOnOpenTask.value && i < step)
-    const status = hasFailed ? 'failed' : isOutdated ? 'outdated' : passed.includes(task.id) ? 'passed' : 'open'
+    const failedStatus = task.tier !== 'stretch' || isOnStretchTask.value ? 'failed' : 'later'
+    const passedStatus = outdated?.tasks.includes(task.id) ? 'outdated' : 'passed'
+    const status = failed.includes(task.id) ? failedStatus : passed.includes(task.id) ? passedStatus : 'open'
     return { ...task, status } as const
   }),
 )
-const isDone = computed(() => passesCore(lab, passed) && tasks.value.every(({ status }) => status !== 'outdated'))
+const isDone = computed(() =>
+  passesCore(
+    lab,
+    tasks.value.flatMap(({ id, status }) => (status === 'passed' ? id : [])),
+  ),
+)
 const link = (to: Step) => ({ href: linkTo(lab, to), 'aria-current': to === step && ('step' as const) })
 
 const list = useTemplateRef('list')
@@ -62,7 +65,11 @@ watchPostEffect(() => list.value?.querySelectorAll('a')[step + 1]?.scrollIntoVie
       <span v-if="i === firstStretch && i > 0" class="tier">{{ strings.steps.stretch }}</span>
       <a v-bind="link(i)" :class="`is-${status}`" :title="title" :aria-label="`${id}, ${strings.steps.status[status]}`">
         <span class="track">
-          <StatusMark v-if="status !== 'open'" :passed="status !== 'failed'" :is-outdated="status === 'outdated'" />
+          <StatusMark
+            v-if="status !== 'open' && status !== 'later'"
+            :passed="status !== 'failed'"
+            :is-outdated="status === 'outdated'"
+          />
           <span v-else-if="i === step" class="number">{{ i + 1 }}</span>
           <span v-else class="dot"></span>
         </span>

@@ -73,7 +73,14 @@ export function mergeStandalone(work: Work, standalone: Work, starter: Files): W
   const { merged, hasConflict } = merge(withStarter(undefined, baseFiles), ours, work)
   const result = addToHistory({ ...editFiles(work, merged.files, starter), ...merged }, standalone)
   if (hasConflict) return { ...result, syncNotice: 'conflict' }
-  return haveSameText(work.files, merged.files) ? result : { ...result, syncNotice: 'imported' }
+  if (haveSameText(work.files, merged.files)) return result
+  const { helpers = {} } = standalone
+  return {
+    ...result,
+    helpers: { ...work.helpers, ...helpers },
+    unsentHelpers: Object.keys(helpers),
+    syncNotice: 'imported',
+  }
 }
 
 function releasedStarters(files: Files): Files {

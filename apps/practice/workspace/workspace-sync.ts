@@ -1,9 +1,10 @@
 import { shallowReactive } from 'vue'
 import { hashFile } from '../../../course/labs/hash-file.ts'
+import { isHelperPath } from '../../../course/labs/submission/helper-files.ts'
 import type { LabSnapshot, LabWorkspace } from '../../../stage/protocol/lab-workspace.ts'
 import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
 import type { WorkStore } from '../../../ui/labs/code/work-store.ts'
-import { changedFiles, haveSameText, withStarter, type Work } from '../../../ui/labs/code/work.ts'
+import { allFiles, changedFiles, haveSameText, withStarter, type Work } from '../../../ui/labs/code/work.ts'
 import { addToHistory, isSameWork, lastSynced, mergeFromDisk, mergeStandalone } from './merge.ts'
 
 export type SyncedLab = Pick<Lab, 'id' | 'starter'>
@@ -57,7 +58,7 @@ export class WorkspaceSync {
 
   hasUnsentChanges(lab: SyncedLab): boolean {
     const work = this.#read(lab)
-    return !isSameWork(work, lastSynced(work, lab.starter))
+    return !isSameWork(work, lastSynced(work, lab.starter)) || Object.keys(unsentHelpers(work)).length > 0
   }
 
   /** Returns the files that should be on disk, but may not be. */
@@ -102,8 +103,8 @@ export class WorkspaceSync {
     const isRestoring = this.#labsToRestore.delete(lab.id)
     if (snapshot.kind !== 'linked') return snapshot
     const stored = this.#read(lab)
-    const { helpers = {} } = snapshot
     const merged = mergeFromDisk(stored, snapshot.work, lab.starter)
+    const helpers = { ...snapshot.helpers, ...unsentHelpers(merged) }
     const work = haveSameText(merged.helpers ?? {}, helpers) ? merged : { ...merged, helpers }
     if (work !== stored) this.#store.write(lab.id, work)
     if (isRestoring || this.hasUnsentChanges(lab)) return await this.#send(lab, snapshot, isRestoring)
@@ -119,7 +120,8 @@ export class WorkspaceSync {
     const { files, passed, digests, hints, guesses, before } = work
     const base = lastSynced(work, lab.starter)
     const edits = keepLabFiles(lab, changedFiles(isRestoring ? snapshot.work.files : base.files, files))
-    const hasEdits = Object.keys(edits).length > 0
+    const helpers = unsentHelpers(work)
+    const hasEdits = Object.keys({ ...edits, ...helpers }).length > 0
     const shown = this.statuses.get(lab.id)
     if (hasEdits && shown?.kind === 'linked') this.statuses.set(lab.id, { ...shown, isWriting: true })
     // Every write to the store starts another sync, so a retry must not repeat one.
@@ -127,7 +129,7 @@ export class WorkspaceSync {
     const result = await this.#workspace.write({
       lab: lab.id,
       revision: snapshot.revision,
-      work: { files: edits, passed, digests, hints, guesses },
+      work: { files: { ...helpers, ...edits }, passed, digests, hints, guesses },
       needsBackup: before !== undefined,
     })
     if (result.kind === 'failed') return result
@@ -139,7 +141,14 @@ export class WorkspaceSync {
     if (hasEdits || !isSameWork(base, synced)) {
       const latest = this.#read(lab) // The student may have kept typing.
       const isSavedFromBrowser = hasEdits || latest.isSavedFromBrowser
-      this.#store.write(lab.id, { ...latest, synced, unconfirmed: undefined, isSavedFromBrowser })
+      const unsent = Object.keys(changedFiles(helpers, unsentHelpers(latest)))
+      this.#store.write(lab.id, {
+        ...latest,
+        synced,
+        unconfirmed: undefined,
+        unsentHelpers: unsent,
+        isSavedFromBrowser,
+      })
     }
     const status = linkedStatus(lab, snapshot, edits)
     return progressError === undefined || isSameWork(sent, synced) ? status : { ...status, progressError }
@@ -148,6 +157,13 @@ export class WorkspaceSync {
   #read({ id, starter }: SyncedLab): Work {
     return withStarter(this.#store.read(id), starter)
   }
+}
+
+/** A helper that the code no longer imports, as after Undo, isn't worth saving. */
+function unsentHelpers(work: Work): Files {
+  const paths = work.unsentHelpers?.filter(isHelperPath) ?? []
+  if (paths.length === 0) return {}
+  return Object.fromEntries(Object.entries(allFiles(work)).filter(([path]) => paths.includes(path)))
 }
 
 /** Stored work can have files that the lab no longer has. */

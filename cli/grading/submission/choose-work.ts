@@ -1,4 +1,5 @@
 /** Decides which code in a submission gets graded. `grade`, `class grade`, `arena`, and the autograders all use this. */
+import { pointsFor } from '../../../course/labs/manifest.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { readPackagedManifests, type Manifest } from '../lab/manifest.ts'
 import { isStarterWithCommentedCode } from '../lab/is-starter-text.ts'
@@ -204,8 +205,7 @@ async function testCandidates(
   for (const candidate of candidates) {
     try {
       const passed = await runPublicTests(manifest, candidate.files)
-      const points = manifest.tasks.reduce((sum, task) => sum + (passed.includes(task.id) ? task.points : 0), 0)
-      results.push({ candidate, points, passed: passed.length })
+      results.push({ candidate, points: pointsFor(manifest, passed), passed: passed.length })
       if (passed.length === manifest.tasks.length) break
     } catch (error) {
       results.push({ candidate, points: 0, passed: 0, error: error as Error })

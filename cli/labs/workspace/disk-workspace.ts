@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { accessSync, constants, existsSync, realpathSync } from 'node:fs'
-import { join, sep } from 'node:path'
+import { basename, dirname, join, sep } from 'node:path'
 import { readPassedInBrowser, saveBrowserProgress } from '../../../course/labs/browser-progress.ts'
 import { messageOf } from '../../../shared/contain.ts'
 import { decodeText } from '../../../shared/decode-text.ts'
@@ -8,6 +8,7 @@ import { readBytes } from '../../../shared/read-text.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { hashFile } from '../../../course/labs/hash-file.ts'
 import { readHelpers } from '../../../course/labs/lab-directory.ts'
+import { isHelperPath } from '../../../course/labs/submission/helper-files.ts'
 import type {
   FileReplacement,
   LabSnapshot,
@@ -139,7 +140,9 @@ function writeFiles(
     const path = resolveFile(manifest, name)
     if (!existsSync(path)) return { path, bytes: Buffer.from(text), isLossy: false }
     accessSync(path, constants.W_OK) // A rename would replace even a read-only file.
-    return { path, ...encodeEdit(readBytes(path), text) }
+    const edit = encodeEdit(readBytes(path), text)
+    // The page may never have seen a helper that it replaces, so its History can't be the backup.
+    return { path, ...edit, isLossy: edit.isLossy || !manifest.files.includes(name) }
   })
   saveStarters(manifest)
   if (needsBackup || edits.some(({ isLossy }) => isLossy)) backUp(manifest.id, Object.keys(files))
@@ -147,14 +150,19 @@ function writeFiles(
   keepLanguage(manifest, 'ts')
 }
 
-/** Throws unless the manifest lists the file, and it's really inside the lab's directory. */
+/** Throws unless the file is the lab's own or can be a helper, and it's really inside the lab's directory. */
 function resolveFile({ id, files }: Manifest, name: string): string {
-  if (!files.includes(name)) throw new Error(`"${name}" isn't a file of this lab.`)
+  if (!files.includes(name) && !isHelperPath(name)) throw new Error(`"${name}" isn't a file of this lab.`)
   const directory = realpathSync(join(labsFolder, id))
   const path = join(directory, name)
-  const target = existsSync(path) ? realpathSync(path) : path
+  const target = realPathOf(path)
   if (!target.startsWith(directory + sep)) throw new Error(`${name} links to a file outside the lab's directory.`)
   return target
+}
+
+/** Follows the links in the part of the path that exists. */
+function realPathOf(path: string): string {
+  return existsSync(path) ? realpathSync(path) : join(realPathOf(dirname(path)), basename(path))
 }
 
 function digest(text: string): string {

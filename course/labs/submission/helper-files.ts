@@ -1,6 +1,6 @@
 /** Finds the files that a main file imports, even if an upload has changed their paths. */
 import { groupBy } from '@peerlab/engine'
-import { codeFile, resolveImport, type LabImport } from '../../../compiler/labs/source-rules.ts'
+import { codeFile, isTestFile, resolveImport, type LabImport } from '../../../compiler/labs/source-rules.ts'
 import { findProgram } from '../program.ts'
 import type { CodeFile } from './code-file.ts'
 import { foldCase, formerNames } from './name-variants.ts'
@@ -74,6 +74,12 @@ export function findUsedFiles(main: CodeFile, { neighbors, uploads, labFiles }: 
     unresolved = unresolved.slice(0, submissionLimits.files).flatMap(restore)
   }
   return used
+}
+
+/** Whether the practice site may save a helper here, which must not replace the lab's checks or configure a tool. */
+export function isHelperPath(path: string): boolean {
+  const reserved = /^contract\/|(?:^|\/)(?:node_modules\/|(?:manifest|package|[jt]sconfig)\.json$)|\.config\.\w+$/
+  return isSafePath(path) && codeFile.test(path) && !isTestFile(foldCase(path)) && !reserved.test(foldCase(path))
 }
 
 /** The path comes from the student's code, and we're about to create it. */

@@ -23,7 +23,7 @@ test('does not carry code, points, or the step over to another lab', async () =>
   await finishCheck(graders[0], { send: 'passed' })
   await navigate('beta')
   expect(await editorText(page)).toBe('// beta starter')
-  expect(page.get('header').text()).toContain(strings.score(0))
+  expect(page.get('header').text()).toContain(strings.noScore)
   expect(page.get('main').text()).toContain('About beta')
   expect(document.title).toContain('Lab beta')
 })

@@ -11,9 +11,11 @@ import { labs, mockPracticeSite } from '../../ui/support/practice.ts'
 
 const [alpha, beta] = labs
 
-async function open(status = undefined) {
+const unpackDownload = async ({ name, blob }) => (await unpack([new File([blob], name)], labs)).found
+
+async function open() {
   mockPracticeSite()
-  mockModules({ '/apps/practice/workspace/connect.ts': { syncStatus: () => status } })
+  mockModules({ '/apps/practice/workspace/connect.ts': { syncStatus: () => undefined } })
   return mount((await import('../../../apps/practice/LabList.vue')).default)
 }
 
@@ -23,7 +25,10 @@ test("the lab list updates the student's points when a task passes in another br
   localStorage.setItem(workStorageKey('alpha'), JSON.stringify({ files: alpha.starter, passed: ['receive'], digests }))
   notifyStorageChange(workStorageKey('alpha'))
   await settle()
-  expect(page.findAll('.lab-mark').map((mark) => mark.text())).toEqual(['7 of 10 points', '0 of 10 points'])
+  expect(page.findAll('.lab-mark').map((mark) => mark.text())).toEqual([
+    '7 of 10 points, 1 task not checked',
+    '0 of 10 points',
+  ])
 })
 
 test("loads the edited labs from an archive, without overwriting the student's work with starter code", async () => {
@@ -35,10 +40,10 @@ test("loads the edited labs from an archive, without overwriting the student's w
   const page = await open()
   await chooseFile(page, 'labs.zip', pack({ alpha: work.alpha, beta: beta.starter }))
   expect(page.get('[role=status]').text()).toBe(`${strings.list.loaded(['alpha'])} ${strings.list.skipped(['beta'])}`)
+  expect(page.get('.lab-mark').text()).toBe('not checked')
   const downloads = captureDownloads()
   await click(page, strings.list.download)
-  const [{ name, blob }] = downloads
-  expect(unpack(name, new Uint8Array(await blob.arrayBuffer()), labs)).toEqual(work)
+  expect(await unpackDownload(downloads[0])).toEqual(work)
 })
 
 test('reports replaced work only for the archive that replaced it', async () => {
@@ -90,22 +95,7 @@ test('Load takes back the helpers that Download wrote', async () => {
   await chooseFile(page, 'labs.zip', pack({ alpha: withHelpers }))
   const downloads = captureDownloads()
   await click(page, strings.list.download)
-  const [{ name, blob }] = downloads
-  expect(unpack(name, new Uint8Array(await blob.arrayBuffer()), labs)).toEqual({ alpha: withHelpers })
-})
-
-test.each([
-  [
-    "a workspace's page can't save",
-    { kind: 'linked' },
-    '',
-    strings.files.helpersLeftOut('alpha', ['lib/mine.ts', 'types.ts']),
-  ],
-  ['are too large', undefined, ' '.repeat(600_000), strings.files.tooLarge(['alpha/types.ts'])],
-])('Load names the helpers that %s', async (_, status, types, warning) => {
-  const page = await open(status)
-  await chooseFile(page, 'labs.zip', pack({ alpha: { ...withHelpers, 'types.ts': types } }))
-  expect(page.get('[role=status]').text()).toBe(`${strings.list.loaded(['alpha'])} ${warning}`)
+  expect(await unpackDownload(downloads[0])).toEqual({ alpha: withHelpers })
 })
 
 test('History keeps a helper that Load replaces', async () => {

@@ -2,8 +2,16 @@ import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import { strings } from '../../../apps/practice/strings.ts'
 import { mockModules } from '../../ui/support/mock-modules.ts'
-import { chooseFile, click, pass, resizeWindow, settle, textOf } from '../../ui/support/page.ts'
-import { editorText, finishCheck, labs, mockPracticeSite, proceed, typeCode } from '../../ui/support/practice.ts'
+import { attributesOf, chooseFile, click, pass, resizeWindow, settle, textOf } from '../../ui/support/page.ts'
+import {
+  editorText,
+  finishCheck,
+  InlineCompiler,
+  labs,
+  mockPracticeSite,
+  proceed,
+  typeCode,
+} from '../../ui/support/practice.ts'
 
 async function open(linked = 'send') {
   const graders = mockPracticeSite()
@@ -87,17 +95,58 @@ test('names an earlier task that an edit broke, and removes its points', async (
   expect(page.get('[role=status]').text()).toBe('Task 1 (send) fails. Node 0 should send, but it did nothing.')
 })
 
+test('Results checks the tasks that have no result on this code, and goes on after one that hangs', async () => {
+  const { page, graders } = await open()
+  await proceed(page)
+  await finishCheck(graders[0], { send: 'passed' })
+  await typeCode(page, '// edited')
+  expect(attributesOf(page, '.lab-stepper a[title]', 'aria-label')).toEqual([
+    'send, passed earlier',
+    'receive, not checked',
+  ])
+  await page.setProps({ linked: 'results' })
+  await settle()
+  const judged = () => graders.filter(({ order }) => order.kind === 'judge')
+  await judged()[1].say({ kind: 'begin', task: 'send' })
+  await pass(8000)
+  await finishCheck(judged()[2], { receive: 'passed' })
+  expect(judged().map(({ order }) => order.tasks.join())).toEqual(['send', 'send,receive', 'receive'])
+  expect(textOf(page.get('.summary'))).toBe('1 of 2 tasks pass 7 of 10 points')
+})
+
+test.each([
+  ['Your file threw an error while loading: x', '0 points', 'code/compile'],
+  ['Uncaught SyntaxError', 'No score yet not checked', 'code/checker'],
+])('after the error "%s", Results shows "%s" and the board gets %s', async (message, score, rule) => {
+  const { page, graders } = await open('results')
+  await settle()
+  await graders.find(({ order }) => order.kind === 'judge').say({ kind: 'broken', message })
+  await settle()
+  expect(page.get('.score').text()).toBe(score)
+  expect(page.getComponent({ name: 'RoomButton' }).props('checks').outcome.value.failure.rule).toBe(rule)
+})
+
+test("a compiler that can't start establishes no score, and isn't reported as the student's error", async () => {
+  vi.spyOn(InlineCompiler.prototype, 'postMessage').mockImplementation(function () {
+    queueMicrotask(() => this.onerror({}))
+  })
+  const { page } = await open('results')
+  await settle()
+  expect(page.get('.score').text()).toBe('No score yet not checked')
+  expect(page.getComponent({ name: 'RoomButton' }).props('checks').outcome.value.failure.rule).toBe('code/checker')
+})
+
 test('clears a failure once newer code passes the task elsewhere', async () => {
   const { page, graders } = await open()
   await proceed(page)
   await finishCheck(graders[0], { send: 'failed' })
   await typeCode(page, '// fixed')
   await pass(1000)
-  expect(page.findAll('.lab-stepper .is-failed')).toHaveLength(1)
+  expect(page.find('.failure-pane').exists()).toBe(true)
   const { workStore } = await import('../../../ui/labs/code/work-store.ts')
   workStore.write('alpha', { ...workStore.read('alpha'), passed: ['send'] })
   await settle()
-  expect(page.findAll('.lab-stepper .is-failed')).toHaveLength(0)
+  expect(page.find('.failure-pane').exists()).toBe(false)
 })
 
 test("marks the current task's failure in the editor, even if the student skipped an earlier task", async () => {
@@ -168,13 +217,15 @@ test('deletes an earlier version only after confirmation', async () => {
   expect(page.text()).not.toContain(strings.versions.title(1))
 })
 
-test('shows an error for a damaged archive, and clears it once a file loads', async () => {
-  const { page } = await open()
+test('shows an error for a damaged archive, and checks every task once a file loads', async () => {
+  const { page, graders } = await open()
   await chooseFile(page, 'work.zip', 'not an archive')
-  expect(page.get('[role=alert]').text()).toBe('Couldn’t read work.zip as a ZIP archive.')
+  expect(page.get('[role=alert]').text()).toBe("Couldn’t load everything: couldn't open work.zip: invalid zip data.")
   await chooseFile(page, 'alpha.ts', '// loaded')
   expect(await editorText(page)).toBe('// loaded')
   expect(page.text()).not.toContain('work.zip')
+  await finishCheck(graders[0], { send: 'failed', receive: 'passed' })
+  expect(page.get('.score').text()).toBe('7 points')
 })
 
 test('a small screen shows the task or the code, and a wide one shows both', async () => {

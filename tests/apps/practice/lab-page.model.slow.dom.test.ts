@@ -12,6 +12,8 @@ interface Work {
   points: number
   /** The text that earned the points. */
   checkedText?: string
+  /** The text that Results found not to compile. */
+  brokenText?: string
 }
 
 /** What the page forgets when the student leaves the lab. */
@@ -51,7 +53,7 @@ const hasEditor = ({ visit }: Model): boolean => visit.place !== 'results'
 const isChecking = ({ visit }: Model): boolean => visit.check?.state === 'running'
 const isSearching = ({ visit }: Model): boolean => visit.search?.state === 'running'
 const showsSearch = ({ visit, work }: Model): boolean =>
-  visit.place === 'search' || (visit.place === 'results' && work.points === 10)
+  visit.place === 'search' || (visit.place === 'results' && work.points === 10 && work.brokenText !== work.text)
 
 function stopSearch(model: Model): void {
   if (isSearching(model)) model.visit.search!.state = 'stopped'
@@ -160,10 +162,22 @@ const steps: Record<string, Step> = {
   },
 }
 
+/** Results checks any code that has no score yet. */
+function scoreOnResults(model: Model): void {
+  const { visit, work } = model
+  if (visit.place !== 'results' || isChecking(model) || [work.checkedText, work.brokenText].includes(work.text)) return
+  visit.isRefused = !compiles(model)
+  if (compiles(model)) visit.check = { state: 'running', text: work.text }
+  else work.brokenText = work.text
+}
+
 async function expectPage(model: Model): Promise<void> {
-  const { text, points, checkedText = text, lab } = model.work
+  const { text, points, checkedText, brokenText, lab } = model.work
   const { place, check, search, isRefused } = model.visit
-  expect(page.get('.score').text()).toBe(`${points} points${checkedText === text ? '' : ' code changed'}`)
+  const noScore = `No score yet ${checkedText === undefined ? 'not checked' : 'code changed'}`
+  expect(page.get('.score').text()).toBe(
+    text === checkedText ? `${points} points` : text === brokenText ? '0 points' : noScore,
+  )
   expect(await editorText(page)).toBe(text)
   expect(running('judge')).toHaveLength(isChecking(model) ? 1 : 0)
   expect(running('search')).toHaveLength(isSearching(model) ? 1 : 0)
@@ -190,6 +204,7 @@ function toCommand(name: string): fc.AsyncCommand<Model, undefined> {
     check: steps[name]!.when,
     async run(model) {
       await steps[name]!.run(model)
+      scoreOnResults(model)
       await pass(200)
       for (const worker of running('has-search')) await worker.say({ kind: 'has-search', hasSearch: true })
       await expectPage(model)

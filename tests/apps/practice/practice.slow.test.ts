@@ -20,7 +20,7 @@ import { writeFiles } from '../../cli/support/class.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
-const manifests = readManifests()
+const manifests = readManifests().map((lab) => ({ ...lab, starter: { [lab.files[0]!]: '// starter' } }))
 const folder = createTempDir()
 
 /** Extracts an archive to disk, as a student or instructor would. */
@@ -53,7 +53,7 @@ describe('downloaded archive', () => {
           const [submitted] = await readLabSubmissions({ name: submission, root }, [findManifest(lab)])
           expect(Object.fromEntries(submitted!.files.map((file) => [file.path, file.text]))).toEqual(files)
         }
-        expect(unpack('all.zip', archive, manifests)).toEqual(labs)
+        expect((await unpack([new File([archive], 'all.zip')], manifests)).found).toEqual(labs)
       }),
       cases(15),
     )
@@ -61,11 +61,11 @@ describe('downloaded archive', () => {
 
   test('a downloaded archive passes `peerlab grade` when it contains the reference solution', async () => {
     const solution = readFileSync(join(foldersOf('00-hello').solution, 'hello.ts'), 'utf8')
-    extract(pack({ '00-hello': { 'hello.ts': solution } }), 'hello')
+    writeFiles(folder, { 'hello.zip': pack({ '00-hello': { 'hello.ts': solution } }) })
     const grader = new Grader()
     try {
       const { tasks } = await gradeSubmission({ grader, publicGrader: grader }, findManifest('00-hello'), {
-        folder: join(folder, 'hello'),
+        folder: join(folder, 'hello.zip'),
       })
       expect(tasks.map(({ status }) => status)).toEqual(['passed'])
     } finally {
@@ -74,33 +74,26 @@ describe('downloaded archive', () => {
   })
 })
 
-test("unpack() finds a lab file at the archive's root, under labs/, or in a wrapper directory, and ignores solutions and starter files", () => {
-  const [mine, other] = ['mine', 'other'].map((each) => strToU8(each))
-  const found = { '03-gossip': { 'gossip.ts': 'mine' } }
-  expect(unpack('gossip.ts', mine!, manifests)).toEqual(found)
-  expect(unpack('notes.ts', mine!, manifests)).toEqual({})
-  const course = { 'labs/03-gossip/gossip.ts': mine!, 'solutions/03-gossip/gossip.ts': other! }
-  const deeper = Object.fromEntries(Object.entries(course).map(([path, content]) => [`p2p-main/${path}`, content]))
-  const starter = { 'labs/03-gossip/.starter/gossip.ts': other! }
-  for (const files of [{ 'gossip.ts': mine! }, course, deeper, { ...course, ...starter }]) {
-    expect(unpack('course.zip', zipSync(files), manifests)).toEqual(found)
-  }
-})
-
+const usesStore = "import './lib/store.ts'"
 test.each([
-  ['a lab directory at its root', { '03-gossip/gossip.ts': 1 }, true],
-  ['a lab directory inside a wrapper directory', { 'mine/03-gossip/gossip.ts': 1, 'notes.txt': 1 }, true],
-  ['the file in another lab’s directory', { '04-partitions/gossip.ts': 1 }, false],
-  ['two top-level directories', { 'mine/03-gossip/gossip.ts': 1, 'your/a/b.ts': 1 }, false],
-  ['a directory named like the lab file', { 'gossip.ts/a/b.ts': 1, 'c.ts': 1 }, false],
-  ['a nested directory named like the lab file', { '03-gossip/gossip.ts/b.ts': 1, 'c.ts': 1 }, false],
-  ['a 512 KiB file', { 'gossip.ts': 512 * 1024 }, true],
-  ['a file larger than 512 KiB', { 'gossip.ts': 512 * 1024 + 1 }, false],
-  ['no files', {}, false],
-])('unpack() follows the grader’s rules for an archive with %s', (_, sizes, isFound) => {
-  const files = Object.entries(sizes).map(([path, size]) => [path, new Uint8Array(size).fill(97)])
-  const archive = zipSync(Object.fromEntries(files), { level: 0 })
-  expect(Object.keys(unpack('a.zip', archive, manifests))).toEqual(isFound ? ['03-gossip'] : [])
+  ['a numbered copy', { 'gossip (1).ts': 'mine' }],
+  ['a directory that a Mac zipped', { 'my-work/gossip.ts': 'mine', '__MACOSX/my-work/._gossip.ts': 'junk' }],
+  ['the whole course', { 'p2p/labs/03-gossip/gossip.ts': 'mine', 'p2p/solutions/03-gossip/gossip.ts': 'theirs' }],
+  ['the starter beside the work', { 'gossip.ts': '// starter', 'old\\Gossip.ts.txt': 'mine' }],
+  ['another name', { 'final.ts': 'export class Gossip {}' }, { 'gossip.ts': 'export class Gossip {}' }],
+  ['a moved helper', { 'gossip.ts': usesStore, 'store.ts': 'x' }, { 'gossip.ts': usesStore, 'lib/store.ts': 'x' }],
+  [
+    'two versions',
+    { 'gossip.ts': 'old', 'gossip (2).ts': 'mine' },
+    undefined,
+    /gossip \(2\).ts instead of a\/gossip.ts/,
+  ],
+  ['a huge copy', { 'gossip.ts': 'mine', 'gossip-1.ts': ' '.repeat(600_000) }, undefined, /gossip-1.ts is larger/],
+])('unpack() follows the grader’s rules for an archive with %s', async (_, texts, expected, warning = /^$/) => {
+  const archive = zipSync(Object.fromEntries(Object.entries(texts).map(([path, each]) => [path, strToU8(each)])))
+  const { found, warnings } = await unpack([new File([archive], 'a.zip')], manifests)
+  expect(found).toEqual({ '03-gossip': expected ?? { 'gossip.ts': 'mine' } })
+  expect(warnings.join()).toMatch(warning)
 })
 
 describe('saved work', () => {

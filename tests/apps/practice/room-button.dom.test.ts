@@ -22,7 +22,7 @@ async function open(path = '/practice/') {
   })
   const { default: RoomButton } = await import('../../../apps/practice/RoomButton.vue')
   const labWork = { work: ref({ files, passed: [] }), source: ref(''), compileProblem: ref() }
-  const checks = { outcome: ref(), failure: ref({ message: 'Sent twice' }) }
+  const checks = { outcome: ref(), refusalRule: ref('code/compile'), failure: ref({ message: 'Sent twice' }) }
   const page = mount(RoomButton, { props: { lab: { id: 'alpha', tasks: [{ id: 'send' }] }, labWork, checks } })
   await settle()
   const check = async () => {

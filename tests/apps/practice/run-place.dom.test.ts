@@ -1,7 +1,6 @@
 /** Tests how the practice page starts sandboxes, builds links, and downloads files. */
+import { unzipSync } from 'fflate'
 import { expect, test, vi } from 'vitest'
-import { download } from '../../../apps/practice/files.ts'
-import { unpack } from '../../../apps/practice/lab-archive.ts'
 import { strings } from '../../../apps/practice/strings.ts'
 import { mockModules } from '../../ui/support/mock-modules.ts'
 import { captureDownloads, pass } from '../../ui/support/page.ts'
@@ -40,16 +39,22 @@ test.each([
   expect((await open()).playgroundAddress()).toBe(address)
 })
 
-test('downloads the files as a ZIP archive, and revokes the object URL after 10 seconds', async () => {
+test('downloads a lab with its challenge as a ZIP archive, and revokes the object URL after 10 seconds', async () => {
   const downloads = captureDownloads()
   const revoke = vi.spyOn(URL, 'revokeObjectURL').mockReturnValue()
-  const labs = { one: { 'a.ts': 'mine' } }
-  await download('work', labs)
+  const labs = [{ id: 'one' }, { id: 'one-challenge', challengeOf: 'one', starter: { 'b.ts': '' } }]
+  mockModules({ '/ui/labs/code/labs.ts': { labs } })
+  localStorage.setItem('peerlab.practice.one-challenge', JSON.stringify({ files: { 'b.ts': 'gold' } }))
+  const { downloadLab } = await import('../../../apps/practice/files.ts')
+  await downloadLab(labs[0], { files: { 'a.ts': 'mine' } })
   await pass(9999)
   const { name, blob: archive } = downloads[0]!
-  expect(name).toBe('work.zip')
+  expect(name).toBe('peerlab-one.zip')
   expect(archive.type).toBe('application/zip')
-  expect(unpack(name, new Uint8Array(await archive.arrayBuffer()), [{ id: 'one', files: ['a.ts'] }])).toEqual(labs)
+  expect(Object.keys(unzipSync(new Uint8Array(await archive.arrayBuffer())))).toEqual([
+    'one/a.ts',
+    'one-challenge/b.ts',
+  ])
   expect(revoke).not.toHaveBeenCalled()
   await pass(1)
   expect(revoke).toHaveBeenCalledOnce()

@@ -137,7 +137,7 @@ test.each([
 ])('loading %s adds one version, and Undo restores both', async (_, main) => {
   const mine = { files: filesOf("import './c.ts'"), helpers: { 'c.ts': 'mine' } }
   const { page, readSaved } = await open({ ...mine, passed: [], hints: {} })
-  page.replace(filesOf(main), { 'c.ts': 'loaded' })
+  page.replace({ ...filesOf(main), 'c.ts': 'loaded' })
   expect(readSaved().versions).toEqual([{ files: { ...mine.files, ...mine.helpers } }])
   page.undo()
   const { files, helpers } = readSaved()

@@ -7,12 +7,12 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import type { Locator, Page } from 'playwright-core'
+import { strToU8, unzipSync } from 'fflate'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createContext } from '../../../cli/shared/context.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { builtPractice, builtPracticeWithoutAnswers } from '../../../cli/present/start/build-decks.ts'
-import { unpack } from '../../../apps/practice/lab-archive.ts'
 import { strings } from '../../../apps/practice/strings.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
 import { releaseTest } from '../../support/sample.ts'
@@ -186,7 +186,7 @@ test('the downloaded file is a valid submission, and resetting to the starter co
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: strings.files.download }).click()
   const path = await (await download).path()
-  expect(unpack('download.zip', readFileSync(path), [lab])).toEqual({ [lab.id]: { 'gossip.ts': solution } })
+  expect(unzipSync(readFileSync(path))).toEqual({ '03-gossip/gossip.ts': strToU8(solution) })
   await fromHistory(strings.files.starter)
   await eventually(() => editor.innerText()).not.toContain('#push')
   await fromHistory(strings.files.undo)

@@ -1,5 +1,5 @@
 import type { Manifest } from '../../../course/labs/manifest.ts'
-import { digestOf, readDigests, type Passes } from '../../../course/labs/passes.ts'
+import { digestOf, readDigests, unknownDigest, type Passes } from '../../../course/labs/passes.ts'
 import { findProgram } from '../../../course/labs/program.ts'
 import { summarizeProgress, type LabProgress } from '../../../course/labs/progress-summary.ts'
 import type { SharedWork } from '../../../stage/protocol/lab-workspace.ts'
@@ -11,12 +11,18 @@ export interface Work extends Passes {
   readonly files: Files
   /** The files that the student has added and imported, as of the last sync or loaded archive. */
   readonly helpers?: Files | undefined
+  /** The helpers that this page has replaced, and that a workspace has yet to save. */
+  readonly unsentHelpers?: readonly string[] | undefined
+  /** The digest of the code that last failed each task. Without it, a failure looks like a task that nobody checked. */
+  readonly failures?: Passes['digests']
   /** How many hints were shown, by task. */
   readonly hints: { readonly [task: string]: number }
   /** The student's guess for each prediction. */
   readonly guesses?: { readonly [prediction: string]: number } | undefined
   /** When `files` last changed, in ms since the epoch. Optional in the practice site's storage. */
   readonly editedAt?: number | undefined
+  /** When the student last loaded files, in ms since the epoch. */
+  readonly loadedAt?: number | undefined
   /** True while `files` is an unmodified copy of the starter code, in which case newer starter code may replace it. */
   readonly isUntouched?: boolean | undefined
   /** The files and helpers that Undo restores. Set when the files are replaced, and cleared by the next edit. */
@@ -72,8 +78,21 @@ export function digestOfWork(lab: Pick<Manifest, 'files' | 'revision'>, work: Wo
   return digestOf(lab, findProgram(lab.files[0]!, (path) => files[path]).files)
 }
 
+/** Sorts a lab's tasks by their result on the code with this digest. */
+export function resultsOf({ tasks }: Pick<Manifest, 'tasks'>, work: Work, digest: string) {
+  const ids = tasks.map(({ id }) => id)
+  const passed = ids.filter((id) => work.passed.includes(id) && work.digests?.[id] === digest)
+  const failed = ids.filter((id) => !passed.includes(id) && work.failures?.[id] === digest)
+  return { passed, failed, unchecked: ids.filter((id) => !passed.includes(id) && !failed.includes(id)) }
+}
+
 export function summarizeWork(lab: Omit<Manifest, 'starter'>, work: Work | undefined): LabProgress {
-  return summarizeProgress(lab, work ?? { passed: [] }, () => digestOfWork(lab, work!))
+  if (work === undefined || (work.isUntouched && work.passed.length === 0))
+    return summarizeProgress(lab, { passed: [] }, () => unknownDigest)
+  const digest = digestOfWork(lab, work)
+  const { passed, unchecked } = resultsOf(lab, work, digest)
+  if (unchecked.length === 0) return summarizeProgress(lab, { ...work, passed }, () => digest)
+  return { ...summarizeProgress(lab, work, () => digest), unchecked: unchecked.length }
 }
 
 /** Records what the student typed. */
@@ -87,21 +106,23 @@ export function editFiles(work: Work, files: Files, starter: Files): Work {
 /** Replaces the files and their helpers, and keeps the current code as one version unless it's unmodified starter code. */
 export function replaceFiles(work: Work, files: Files, starter: Files, helpers = work.helpers): Work {
   const edited = editFiles(work, files, starter)
-  const replaced = helpers === work.helpers ? edited : { ...edited, helpers }
+  const changed = Object.keys(changedFiles(work.helpers ?? {}, helpers ?? {}))
+  const unsentHelpers = [...new Set([...(work.unsentHelpers ?? []), ...changed])]
+  const replaced = changed.length === 0 ? edited : { ...edited, helpers, unsentHelpers }
   const overwritten = changedFiles(helpers ?? {}, work.helpers ?? {})
   if (haveSameText(work.files, starter) || (edited === work && Object.keys(overwritten).length === 0)) return replaced
-  // A workspace's helpers stay on disk.
+  // A workspace's other helpers stay on disk.
   const before = { ...(work.synced === undefined ? allFiles(work) : work.files), ...overwritten }
   return { ...addVersions(replaced, [{ files: before, editedAt: work.editedAt }]), before }
 }
 
-/** Separates a lab's own files from its helpers. */
-export function splitFiles(all: Files, starter: Files): { readonly own: Files; readonly helpers: Files } {
-  const entries = Object.entries(all)
-  return {
-    own: Object.fromEntries(entries.filter(([path]) => path in starter)),
-    helpers: Object.fromEntries(entries.filter(([path]) => !(path in starter))),
-  }
+/** Like {@link replaceFiles}, but replaces only the files and helpers that have these paths. */
+export function overlayFiles(work: Work, added: Files, starter: Files): Work {
+  const entries = Object.entries(added)
+  const files = { ...work.files, ...Object.fromEntries(entries.filter(([path]) => path in starter)) }
+  const helpers = { ...work.helpers, ...Object.fromEntries(entries.filter(([path]) => !(path in starter))) }
+  // The notice says what's in the editor, which is about to change.
+  return { ...replaceFiles(work, files, starter, helpers), syncNotice: undefined }
 }
 
 /**

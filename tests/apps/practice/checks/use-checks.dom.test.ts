@@ -21,13 +21,13 @@ async function open() {
   expect(prepare).toHaveBeenCalledTimes(1)
   expect(checks.isRunning.value).toBe(false)
   const check = (): (typeof workers)[number] => {
-    void checks.check(code)
+    void checks.check(code, ['a', 'b'])
     return workers.at(-1)!
   }
   const state = () => ({
     isRunning: checks.isRunning.value,
     task: checks.current.value,
-    errorMessage: checks.errorMessage.value,
+    errorMessage: checks.error.value?.message,
   })
   return { ...grading, workers, checks, taskResults, unmount, check, state }
 }
@@ -38,7 +38,7 @@ test('tracks the current task, verdicts, and console output, then cleans up the 
   const { checks, taskResults, check, state } = await open()
   const worker = check()
   for (const message of [{ kind: 'alive' }, { kind: 'begin', task: 'a' }]) await worker.say(message)
-  expect(worker.order).toEqual({ kind: 'judge', code })
+  expect(worker.order).toEqual({ kind: 'judge', code, tasks: ['a', 'b'] })
   expect(checks.checkedCode.value).toEqual(code)
   expect(state()).toEqual({ isRunning: true, task: 'a' })
   for (const text of ['one', 'two']) await worker.say({ kind: 'printed', text })
@@ -52,7 +52,7 @@ test('tracks the current task, verdicts, and console output, then cleans up the 
 })
 
 test('fails the current task after 8 seconds without a heartbeat, even if the code keeps printing', async () => {
-  const { taskResults, check, state } = await open()
+  const { checks, taskResults, check, state } = await open()
   const worker = check()
   for (const message of [{ kind: 'begin', task: 'a' }, { kind: 'alive' }]) {
     await worker.say(message)
@@ -61,7 +61,8 @@ test('fails the current task after 8 seconds without a heartbeat, even if the co
   await worker.say({ kind: 'printed', text: 'again' })
   expect(state()).toEqual({ isRunning: true, task: 'a' })
   await pass(1)
-  expect(state()).toEqual({ isRunning: false, task: 'a', errorMessage: strings.checks.hung })
+  expect(state()).toEqual({ isRunning: false })
+  expect(checks.verdicts.get('a').status).toBe('timed-out')
   expect(taskResults).toEqual([['a', false]])
   expect(worker.isTerminated).toBe(true)
   // An infinite loop at module level happens before any task starts, so no task fails.

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { ref } from 'vue'
+import { nextTick, ref } from 'vue'
 import { useDiagnosis } from '../../../../apps/practice/incident/use-diagnosis.ts'
+import { useIncidentSeed } from '../../../../apps/practice/incident/use-incident-seed.ts'
 
 const fileWith = (fields: string, rest = ''): string => `export function diagnosis() { return { ${fields} } }\n${rest}`
 const lab = { scenario: 'on-call', files: ['a.ts'], starter: { 'a.ts': fileWith("seed: 0, mitigation: ''") } }
@@ -34,4 +35,15 @@ test("a new page doesn't replay the old seed's commands, and starting over clear
   expect([otherSeed.value, commands.value]).toEqual([2000, []])
   startOver()
   expect(work.value).toEqual({ files: { 'a.ts': fileWith("seed: 3000, mitigation: ''", '// mine') }, passed: [] })
+})
+
+test("the dashboard takes the seed of loaded answers, without changing the other labs' seed", async () => {
+  localStorage.setItem('peerlab.incident-seed', '5000')
+  const { work } = open(fileWith('seed: 2000'))
+  const seed = useIncidentSeed(lab, work)
+  expect(seed.value).toBe(2000)
+  work.value.files = { 'a.ts': fileWith('seed: 3000') }
+  await nextTick()
+  expect(seed.value).toBe(3000)
+  expect(localStorage.getItem('peerlab.incident-seed')).toBe('5000')
 })

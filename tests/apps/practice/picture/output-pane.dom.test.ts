@@ -22,10 +22,21 @@ async function open() {
   const picture = { scene: ref(scene), run: shallowRef(run), before: ref('earlier'), problem: ref(), overrides: ref() }
   const debug = vi.fn()
   const page = mount((await import('../../../../apps/practice/picture/OutputPane.vue')).default, {
-    props: { picture, failure: undefined, isOutdated: false, drawer: { debug } },
+    props: { picture, failure: undefined, isOutdated: false, source: '', drawer: { debug } },
   })
   return { page, picture, debug, part: (name: string) => page.findComponent({ name }) }
 }
+
+test.each([
+  ['stays over a picture', scene, true],
+  ['gives way to a dashboard', undefined, false],
+])('after an edit, a failure %s', async (_, shown, isKept) => {
+  const { page, picture, part } = await open()
+  picture.scene.value = shown
+  await page.setProps({ failure: { message: 'late' } })
+  await page.setProps({ source: 'edited' })
+  expect(part('FailurePane').exists()).toBe(isKept)
+})
 
 test('each new failure replaces the picture, unless the picture already explains it', async () => {
   const { page, picture, part, debug } = await open()

@@ -47,11 +47,13 @@ async function open(
     work: ref({ passed, files: { 'a.ts': code } }),
     compileProblem: ref(),
     outdated: ref(outdated),
+    digest: ref(''),
+    results: ref({ passed, failed: tasks.map(({ id }) => id).filter((id) => !passed.includes(id)), unchecked: [] }),
   }
   const props = {
     lab,
     labWork,
-    checks: { failure, isRunning: ref(false), isOutdated: ref(outdated !== undefined) },
+    checks: { failure, isCompiling: ref(false), isRunning: ref(false), isOutdated: ref(outdated !== undefined) },
     picture,
     drawer: {},
   }
@@ -79,13 +81,6 @@ test.each([
 ])('shows an alert only for a real problem: %s', async (_, passed, task, alerts) => {
   const { page } = await open(passed, { failure: ref({ heading: 'Failed', message: 'Why', task }) })
   expect(textsOf(page, '[role=alert]')).toEqual(alerts)
-})
-
-test.each([
-  [['send', 'relay'], [strings.results.coreDone]],
-  [['send', 'relay', 'tune'], []],
-])('after passing %j, the summary adds %j', async (passed, notes) => {
-  expect(textsOf((await open(passed)).page, '.summary b + span')).toEqual(notes)
 })
 
 test('compares the student with the built-in protocol and the limit, but never with a failed or outdated run', async () => {
@@ -127,18 +122,6 @@ test.each([true, false])('offers questions only in a graded lab (graded: %s)', a
 
 const changed = { tasks: ['relay', 'tune'], reason: 'changed' }
 
-test.each([
-  ['current', {}, ['All 3 tasks pass', 'Start lab 3']],
-  [
-    'outdated',
-    { outdated: changed },
-    ['Your code has changed since the last check 2 tasks that passed earlier need another check.', 'Check all tasks'],
-  ],
-])('claims only what is known about passes that are %s', async (_, options, texts) => {
-  const { page } = await open(['send', 'relay', 'tune'], options)
-  expect(textsOf(page, '.summary, .is-main')).toEqual(texts)
-})
-
 test("renders the code in a failure's banner as code", async () => {
   const { page } = await open(['send'], { failure: ref({ heading: 'Failed', message: '`tried` is empty' }) })
   expect(textsOf(page, '[role=alert], [role=alert] code')).toEqual(['Failed. tried is empty', 'tried'])
@@ -146,11 +129,11 @@ test("renders the code in a failure's banner as code", async () => {
 
 test('drops a failure once the code has changed', async () => {
   const { page } = await open(['send'], { failure: ref({ heading: 'Failed', message: 'Why' }), outdated: changed })
-  expect(textsOf(page, '[role=alert], .note')).toEqual(['Your code has changed since the last check.'])
+  expect(textsOf(page, '[role=alert]')).toEqual([])
 })
 
 test('the download and Explore stay reachable while a core task fails', async () => {
-  expect(textsOf((await open(['send'])).page, 'button')).toEqual(['Check all tasks', 'Download to submit', 'Explore'])
+  expect(textsOf((await open(['send'])).page, 'button')).toEqual(['Check again', 'Download to submit', 'Explore'])
 })
 
 test('names the seed behind the score, and an imported file that the download lacks', async () => {
@@ -158,7 +141,7 @@ test('names the seed behind the score, and an imported file that the download la
   const { page } = await open(['send', 'relay'], { lab: { ...labs[2], assignsSeed: true }, code })
   await settle()
   expect(textsOf(page, '.headline .note, .trouble')).toEqual([
-    'This score is for seed 123456. A class may require the seed that it assigned to you.',
+    `${strings.results.hiddenTests} This score is for seed 123456. A class may require the seed that it assigned to you.`,
     strings.files.missing('02-b', ['./lost.ts']),
   ])
 })

@@ -30,12 +30,12 @@ const text = {
 }
 const lab = { id: 'gossip', title: 'Gossip: spread it', graded: true, files: ['a.ts', 'b.ts'], tasks, text }
 
-test('the stepper shows a new failure over an old pass, and completes the results without the stretch tasks', async () => {
+test('the stepper shows a new failure over an old pass', async () => {
   const stepper = mount(LabStepper, {
     props: { lab, step: 2, passed: ['send', 'relay'], failed: ['relay'], isMenu: false },
   })
   expect(textOf(stepper)).toBe('Intro send relay stretch 3 tune Results')
-  expect(attributesOf(stepper, 'a.is-passed', 'href')).toEqual(['#gossip/intro', '#gossip/send', '#gossip/results'])
+  expect(attributesOf(stepper, 'a.is-passed', 'href')).toEqual(['#gossip/intro', '#gossip/send'])
   expect(attributesOf(stepper, '[aria-current=step]', 'href')).toEqual(['#gossip/tune'])
   await stepper.setProps({ isMenu: true })
   expect(textsOf(stepper, 'option').slice(1, -1)).toEqual([
@@ -47,25 +47,14 @@ test('the stepper shows a new failure over an old pass, and completes the result
   expect(stepper.emitted('go').flat()).toEqual([-1, 0, 1, 2, 3])
 })
 
-test.each([
-  ['a new task', 2, ['passed', 'passed', 'to do']],
-  ['a task that has passed', 1, ['passed earlier', 'passed earlier', 'to do']],
-  ['the results', 3, ['passed earlier', 'passed earlier', 'to do']],
-])('after an edit, the stepper keeps its ticks only on the way to a new task: %s', (_, step, statuses) => {
-  const passed = ['send', 'relay']
-  const props = { lab, step, passed, outdated: { tasks: passed }, failed: [], isMenu: false }
-  expect(attributesOf(mount(LabStepper, { props }), 'a[title]', 'aria-label')).toEqual(
-    tasks.map(({ id }, i) => `${id}, ${statuses[i]}`),
-  )
-})
-
-test('the stepper marks a stretch task as failed on its own step, but not on the results', async () => {
+test('the stepper marks a stretch task as failed on its own step, but completes the results without it', async () => {
   const stepper = mount(LabStepper, {
     props: { lab, step: 2, passed: ['send', 'relay'], failed: ['tune'], isMenu: false },
   })
   expect(attributesOf(stepper, 'a.is-failed', 'href')).toEqual(['#gossip/tune'])
   await stepper.setProps({ step: 3 })
   expect(attributesOf(stepper, 'a.is-failed', 'href')).toEqual([])
+  expect(stepper.get('[aria-current=step]').classes()).toContain('is-passed')
 })
 
 test('the intro opens two sections, and leads to the next task', () => {
@@ -124,7 +113,7 @@ test("a hint says what the student's code lacks, until they declare it", async (
 test.each([
   [{}, /^23 points/],
   [{ graded: false }, /^2 of 3/],
-  [{ challengeOf: 'other' }, /bronze/i],
+  [{ challengeOf: 'other', tasks: [{ id: 'bronze' }] }, /bronze/i],
 ])('the header of a lab with %j scores it as %s', async (changes, score) => {
   const drawer = { name: ref('api'), toggle: vi.fn() }
   const header = mount(LabHeader, {

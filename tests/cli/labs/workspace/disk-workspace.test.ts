@@ -1,11 +1,14 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assert, expect, test } from 'vitest'
+import { WorkspaceSync } from '../../../../apps/practice/workspace/workspace-sync.ts'
 import { readPassedInBrowser, saveBrowserProgress } from '../../../../course/labs/browser-progress.ts'
 import type * as BackUp from '../../../../cli/labs/workspace/back-up.ts'
 import type * as Disk from '../../../../cli/labs/workspace/disk-workspace.ts'
 import { hashFile } from '../../../../course/labs/hash-file.ts'
 import type { LabWrite, SharedWork } from '../../../../stage/protocol/lab-workspace.ts'
+import { overlayFiles, withStarter } from '../../../../ui/labs/code/work.ts'
+import { openStore } from '../../../apps/practice/workspace/fake-workspace.ts'
 import { beginWithLabs, inWorkspace, namesIn, progress, workspace } from '../../support/workspace.ts'
 
 const { backUp } = await inWorkspace<typeof BackUp>('labs/workspace/back-up.ts')
@@ -105,6 +108,19 @@ test('backs up the code that a reset replaces, unless the latest backup has it',
   expect(namesIn('.peerlab', 'backups').map(readBackup).map(String)).toEqual(['first', 'second', 'first'])
 })
 
+test("saves the helpers that a page loads, and backs up a file that the page hasn't seen", async () => {
+  const synced = { id: lab, starter: { 'gossip.ts': readFileSync(path, 'utf8') } }
+  const loaded = { 'gossip.ts': "import './a.ts'", 'a.ts': "import './lib/b.ts'", 'lib/b.ts': 'loaded' }
+  const store = openStore(new Map())
+  const sync = new WorkspaceSync(disk, store)
+  writeFileSync(join(path, '..', 'a.ts'), 'draft')
+  store.write(lab, overlayFiles(withStarter(undefined, synced.starter), loaded, synced.starter))
+  await sync.sync([synced])
+  expect(readFileSync(join(path, '..', 'lib', 'b.ts'), 'utf8')).toBe('loaded')
+  expect(readFileSync(join(stateDir, 'backups', `${lab}-1`, 'a.ts'), 'utf8')).toBe('draft')
+  expect(sync.hasUnsentChanges(synced)).toBe(false)
+})
+
 test('a backup is reused only if it has every file, and is removed if it fails', () => {
   const extra = join(path, '..', 'extra.ts')
   const first = backUp(lab, ['gossip.ts'])
@@ -118,7 +134,7 @@ test('a backup is reused only if it has every file, and is removed if it fails',
   expect(namesIn('.peerlab', 'backups', `${lab}-2`)).toEqual(['extra.ts', 'gossip.ts'])
 })
 
-test.each(['manifest.json', 'contract/index.ts', '../../package.json'])(
+test.each(['manifest.json', 'Contract/index.ts', 'gossip.test.ts', '../../package.json'])(
   'refuses a whole write that includes %s',
   async (name) => {
     const change = await prepareWrite({ files: { 'gossip.ts': 'changed', [name]: '' } })
