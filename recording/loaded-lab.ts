@@ -1,5 +1,6 @@
 import { sha256, type SubstituteProtocol } from '@peerlab/engine'
 import { LocalSubject, substituteWith, type Subject } from '@peerlab/engine/judging'
+import type { SourceLocator } from './debugger/tracer.ts'
 
 /** A student's lab code, ready to run. `code` is a prefix of the source's SHA-256 hash. */
 export interface LoadedLab {
@@ -7,6 +8,7 @@ export interface LoadedLab {
   readonly substitute: SubstituteProtocol
   readonly className: string
   readonly code: string
+  readonly locator?: SourceLocator
 }
 
 /**

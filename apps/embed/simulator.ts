@@ -1,5 +1,5 @@
 /** The worker for embedded demos. The build step registers the scenarios to include. */
-import '../../ui/sandbox/hide-crypto.ts'
+import '../../ui/sandbox/hide-builtins.ts'
 import { scenarios } from '@peerlab/engine'
 import type { PlayerResponse, PlayerRequest } from '../../ui/player/messages.ts'
 import { serveRuns } from '../../ui/player/serve-runs.ts'

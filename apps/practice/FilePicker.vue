@@ -24,8 +24,8 @@ async function read(): Promise<void> {
   }))
   const loaded = (lab ? relatedLabs(lab) : labs).filter(({ id }) => id in found)
   const names = uploads.map(({ name }) => name).join(', ')
-  const status = [saveLoaded(loaded, found), ...warnings].join(' ').trim()
-  emit('done', status || strings.files.notFound(names, lab?.files[0]))
+  const status = [saveLoaded(loaded, found, lab?.id), ...warnings].join(' ').trim()
+  emit('done', loaded.length > 0 || status ? status : strings.files.notFound(names, lab?.files[0]))
 }
 </script>
 

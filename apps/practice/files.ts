@@ -39,8 +39,12 @@ export function downloadLab(lab: Lab, work: Work): Promise<string> {
   return download(`peerlab-${lab.id}`, Object.fromEntries(files))
 }
 
-/** Saves the loaded files of these labs, and returns sentences that say what happened. */
-export function saveLoaded(loaded: readonly Lab[], found: FilesByLab): string {
+/**
+ * Saves the loaded files of these labs, and returns sentences that say what happened.
+ *
+ * @param shownLab the lab whose editor is open, and so needs no confirmation
+ */
+export function saveLoaded(loaded: readonly Lab[], found: FilesByLab, shownLab?: string): string {
   const labsByResult = { loaded: [] as string[], replaced: [] as string[], skipped: [] as string[] }
   for (const { id, starter } of loaded) {
     // An archive of the whole course contains the starter code for every lab that the student hasn't worked on.
@@ -51,6 +55,7 @@ export function saveLoaded(loaded: readonly Lab[], found: FilesByLab): string {
     const work = withStarter(workStore.read(id), starter)
     const updated = overlayFiles(work, found[id]!, starter)
     workStore.write(id, { ...updated, loadedAt: Date.now() })
+    if (id === shownLab && loaded.length === 1) continue
     labsByResult.loaded.push(id)
     if (updated.before !== undefined && updated.before !== work.before) labsByResult.replaced.push(id)
   }

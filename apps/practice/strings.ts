@@ -87,7 +87,8 @@ export const strings = {
     questions: 'Answer questions',
     stretch: 'Do the stretch tasks',
     download: 'Download to submit',
-    hiddenTests: 'Your instructor’s grade may also include hidden test cases with other seeds.',
+    hiddenTests:
+      'Your instructor’s grader also limits memory to 256 MiB, and may add hidden test cases with other seeds.',
   },
   watch: {
     loading: 'Loading your code…',

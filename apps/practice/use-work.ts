@@ -52,7 +52,7 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
   const notice = ref(workStore.readUnreadable(lab.id) === undefined ? '' : strings.versions.unreadable)
   const compiler = new Compiler()
   /** The latest compiler output, which lags behind the editor by the debounce delay. */
-  const compiled = shallowRef<Compiled>({ scripts: {}, faults: [] })
+  const compiled = shallowRef<Compiled>({ faults: [] })
   /** The latest code that compiled. */
   const code = shallowRef<LabCode>()
   /** Covers every file, so that an edit to any of them makes earlier results outdated. */
@@ -71,14 +71,13 @@ export function useWork(lab: Lab, course: readonly Lab[] = []) {
     const result = await compiler.compile(allFiles(work.value))
     if (result === undefined) return undefined
     compiled.value = result
-    const { scripts, debugScripts, faults } = result
-    if (faults.length > 0) return undefined
+    if (result.scripts === undefined) return undefined
     if (code.value?.source !== compiledSource || code.value.digest !== compiledDigest)
       code.value = {
+        ...result.scripts,
         lab: lab.id,
-        scripts,
-        debugScripts,
-        class: lab.exports[0]!,
+        name: lab.files[0]!,
+        className: lab.exports[0]!,
         source: compiledSource,
         digest: compiledDigest,
       }

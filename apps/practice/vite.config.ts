@@ -3,6 +3,7 @@ import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'vite'
 import { progressPlugin } from '../../shared/build-progress.ts'
 import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
+import { gzipPlugin } from '../../ui/build/gzip-plugin.ts'
 import { scriptPlugin } from '../../ui/sandbox/script-plugin.ts'
 import { hostApiPlugin } from './build/host-api-plugin.ts'
 import { languagePlugin } from './editor/language/plugin.ts'
@@ -25,6 +26,7 @@ export default defineConfig({
     hintsPlugin(),
     startersPlugin(),
     hostApiPlugin(),
+    gzipPlugin({ isInPage: true }),
     scriptPlugin({ isInPage: true }),
     languagePlugin(),
     onePagePlugin(),

@@ -4,11 +4,10 @@
  */
 import { SourceMap } from 'node:module'
 import { transform } from 'esbuild'
-import { bundleScript, type LabScript } from '../../compiler/labs/bundle.ts'
+import { bundleScript } from '../../compiler/labs/bundle.ts'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
-import { shiftColumns } from '../../compiler/map-insertions.ts'
-import type { Shift } from '../../compiler/syntax-tree.ts'
-import { countSteps } from './count-steps.ts'
+import { editScript, type LabScript } from '../../compiler/labs/lab-script.ts'
+import { countSteps } from '../../compiler/labs/count-steps.ts'
 
 export type BundleResponse = { readonly script: LabScript } | { readonly problem: string }
 
@@ -34,16 +33,15 @@ const uncountedSources = /^\.\.\/.*\/@noble\//
 
 async function handleRequest({ folder: dir, file, isCounted }: BundleRequest): Promise<BundleResponse> {
   try {
-    const { code, map } = await bundleScript(dir, file)
-    if (!isCounted) return { script: { code, map } }
-    const sources = new SourceMap(map)
+    const script = await bundleScript(dir, file)
+    if (!isCounted) return { script }
+    const sources = new SourceMap(script.map)
     const sourceOf = (line: number): string => {
       const entry = sources.findEntry(line, Infinity)
       return 'originalSource' in entry ? entry.originalSource : ''
     }
-    const shifts: Shift[] = []
-    const counted = countSteps(code, (line) => uncountedSources.test(sourceOf(line)), shifts)
-    return { script: { code: counted, map: shiftColumns(map, shifts) } }
+    const isExcluded = (line: number): boolean => uncountedSources.test(sourceOf(line))
+    return { script: editScript(script, (code, shifts) => countSteps(code, isExcluded, shifts)) }
   } catch (error) {
     if (error instanceof LabProblem) return { problem: error.message }
     // The parser rejects some code that esbuild accepts, such as deep nesting. Its positions refer to the bundle.

@@ -2,14 +2,12 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BundleSubmission, SubmittedFiles } from '../../compiler/labs/lab-code.ts'
+import { safeFileName } from '../../course/labs/submission/helper-files.ts'
 import { bundleOnce } from './bundler.ts'
 import { createTaskQueue, type TaskQueueLimits } from '../shared/task-queue.ts'
 
 /** A lab normally has only a few files. */
 const maxFiles = 50
-
-/** Matches plain file names that are valid on every operating system. We skip any other uploaded file. */
-export const safeFileName = /^[^.\\/:*?"<>|\p{C}][^\\/:*?"<>|\p{C}]{0,99}$/u
 
 /** Returns a function that bundles a participant's uploaded files in a process with time and memory limits. */
 export function createUploadBundler(turns: TaskQueueLimits): BundleSubmission {

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { join, resolve as resolvePath } from 'node:path'
 import { ExecutionError } from '../shared/failure.ts'
-import type { LabScript } from '../../compiler/labs/bundle.ts'
+import type { LabScript } from '../../compiler/labs/lab-script.ts'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
 import { projectRoot } from '../shared/project.ts'
 import type { BundleResponse, BundleMessage, BundleRequest } from './bundle-process.ts'

@@ -9,7 +9,7 @@ import type { QuizQuestion } from '../../course/labs/quiz.ts'
 import type { HiddenFacts } from './hidden-failure.ts'
 import type { TaskVerdict } from './report.ts'
 import type { Connection } from './sandbox/connection.ts'
-import type { EndlessLoop } from './sandbox/remote-subject.ts'
+import type { EndlessLoop } from '../../compiler/runtime/endless-loop.ts'
 
 /** Each request gets exactly one response. A submission must be loaded before it can be graded. */
 export type GraderRequest =

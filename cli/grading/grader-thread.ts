@@ -45,37 +45,11 @@ import { fuzzerSeed } from './lab/with-fuzzer.ts'
 import { maxOutputChars } from './printable.ts'
 import type { TaskVerdict } from './report.ts'
 import { createSandboxCaller } from './sandbox/connection.ts'
-import { ChannelViolation } from './sandbox/line-channel.ts'
-import { EndlessLoop, formatErrorLocation, RemoteSubject, type SandboxCaller } from './sandbox/remote-subject.ts'
+import { EndlessLoop, formatErrorLocation } from '../../compiler/runtime/endless-loop.ts'
+import { RemoteSubject, type SandboxCaller } from './sandbox/remote-subject.ts'
+import { TaskUsage } from '../../compiler/runtime/task-usage.ts'
 
-/**
- * The limit on characters received from the sandbox per task and test set (public or hidden). No reference solution
- * needs more than 17 million.
- */
-const maxResponseChars = 24e6
-
-/**
- * A stored value no longer takes up memory once it's overwritten, so it then counts against this limit instead. That
- * leaves room for correct code that saves its whole state on every event of a soak test.
- */
-const maxOverwrittenChars = 500e6
-
-/**
- * The limit on loop iterations and function calls per task and test set (public or hidden). The reference solutions
- * need less than 1% of this limit.
- */
-const maxSteps = 30e9
-
-// The usage so far, which counts against the three limits above.
-let responseChars = 0
-let overwrittenChars = 0
-let steps = 0
-
-function resetUsage(): void {
-  responseChars = 0
-  overwrittenChars = 0
-  steps = 0
-}
+const usage = new TaskUsage()
 
 /** Incremented before and after each sandbox call, so an odd value means that a call is in progress. */
 const turnCounter = workerData as Int32Array
@@ -152,7 +126,7 @@ async function execute(request: GraderRequest): Promise<GraderResponse> {
 }
 
 async function runToDebug(): Promise<FailingRun | undefined> {
-  resetUsage()
+  usage.reset()
   recorder = publicTest?.recorder
   const finding = publicTest?.finding
   return finding === undefined ? recorder?.latestRun('start') : await recorder?.failingRun(finding)
@@ -168,44 +142,24 @@ async function load({
   sourceMap,
   connection,
 }: LoadRequest): Promise<GraderResponse> {
-  resetUsage() // Don't count the previous submission's usage.
+  usage.reset() // Don't count the previous submission's usage.
   const callDirectly = createSandboxCaller(connection)
   const callSandbox: SandboxCaller = (line) => {
     Atomics.add(turnCounter, 0, 1)
     try {
       const response = callDirectly(line)
       hasSandboxExited ||= response === undefined
-      responseChars += response?.length ?? 0
-      if (responseChars > maxResponseChars)
-        throw new ChannelViolation(`the nodes sent more than ${maxResponseChars / 1e6} MB in one task`)
       return response
     } finally {
       Atomics.add(turnCounter, 0, 1)
     }
   }
-  const onPrint = (text: string, serializedChars: number): void => {
-    responseChars -= serializedChars
+  const onPrint = (text: string): void => {
     if (recorder === undefined) postToParent({ kind: 'printed', text })
     else recorder.print(text.replace(/\n$/, ''))
   }
-  const onSteps = (count: number): void => {
-    steps += count
-    if (steps <= maxSteps) return
-    throw new SubjectGone(
-      `the nodes ran more than ${maxSteps / 1e9} billion steps (loop iterations and function calls) in one task`,
-    )
-  }
-  const onOverwrite = (chars: number): void => {
-    responseChars -= chars
-    overwrittenChars += chars
-    if (overwrittenChars <= maxOverwrittenChars) return
-    throw new SubjectGone(
-      `the nodes rewrote more than ${maxOverwrittenChars / 1e6} MB of host.storage in one task. ` +
-        'Store each item under its own key, and write it only when it changes',
-    )
-  }
   const subject = (options: SubjectOptions = {}): RemoteSubject =>
-    new RemoteSubject({ ...options, callSandbox, sourceMap, onPrint, onSteps, onOverwrite })
+    new RemoteSubject({ ...options, callSandbox, sourceMap, onPrint, usage })
   if (stepLimit !== undefined) subject().limitSteps(stepLimit)
   const reply = subject().load()
   if (!reply.ok) {
@@ -266,14 +220,14 @@ async function gradeTask(
   const publicProperties = new Set<string>()
   let verdict: TaskVerdict = { task: id, status: 'missing', message: `the lab has no checks for task ${id}` }
   for (const draw of draws) {
-    resetUsage()
+    usage.reset()
     isInHiddenTest = draw.isHidden
     const task = findTask(contract, draw, id, replay)
     if (task === undefined) return verdict
     let hasFailed = false
     const startRun: SubjectFactory = (options) => {
       // The runs that only explain a failure don't count against the task's limits.
-      if (hasFailed) resetUsage()
+      if (hasFailed) usage.reset()
       if (!draw.isHidden) for (const title of options?.properties ?? []) publicProperties.add(title)
       return subject(options)
     }
@@ -281,7 +235,7 @@ async function gradeTask(
     const onOutput = draw.isHidden ? () => undefined : createOutputSender()
     recorder = new TaskRecorder(Object.assign(startRun, { source: subject }), onOutput)
     if (!draw.isHidden) publicTest = { recorder }
-    const result = await judgeTask(task, recorder.subject, undefined, resetUsage).catch((error: unknown) =>
+    const result = await judgeTask(task, recorder.subject, undefined, () => usage.reset()).catch((error: unknown) =>
       replay !== undefined && error instanceof RangeError
         ? {
             task: id,
@@ -335,7 +289,7 @@ function findTask(contract: Contract, draw: Draw, id: string, replay: SearchRun 
   const check: ContractTask['check'] = async (subject) => {
     if (replay !== undefined && contract.fuzzer === undefined) throw new RangeError('this lab has no search')
     const withFreshLimits: SubjectFactory = (options) => {
-      resetUsage()
+      usage.reset()
       return subject(options)
     }
     return (

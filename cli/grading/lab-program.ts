@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import type { SourceMapPayload } from 'node:module'
 import { basename, join } from 'node:path'
 import type { SourceFiles } from '@peerlab/engine/judging'
-import type { LabScript } from '../../compiler/labs/bundle.ts'
+import type { LabScript } from '../../compiler/labs/lab-script.ts'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
 import { readText } from '../../shared/read-text.ts'
 import { ExecutionError } from '../shared/failure.ts'
@@ -64,7 +64,7 @@ export function sourceFilesOf(program: LabProgram, folder: string): SourceFiles 
     .map(String)
     .filter((path) => !path.startsWith('..') && existsSync(join(folder, path)))
     .reverse()
-  return Object.fromEntries(paths.map((path) => [basename(path), readText(join(folder, path))]))
+  return Object.fromEntries(paths.map((path) => [path, readText(join(folder, path))]))
 }
 
 /** Reduces a compiler's output to its first error and that error's location, for places that only fit one line. */

@@ -2,8 +2,9 @@
 import { setTimeout } from 'node:timers/promises'
 import { runInThisContext } from 'node:vm'
 import type { FailingRun } from '@peerlab/engine/judging'
+import type { LabExports } from '../../compiler/runtime/module-copies.ts'
 import { breakpointDelayMs, buildDebugScript } from '../labs/debug/debug-script.ts'
-import { perform, ReplaySubject, type LabExports } from '../labs/debug/replay.ts'
+import { perform, ReplaySubject } from '../labs/debug/replay.ts'
 import type { LabWork } from './run-task.ts'
 
 /** The verdict is final by now, so the time spent at a breakpoint can't change it. */

@@ -50,7 +50,7 @@ export function failureMessage({ verdict, printed }: TaskFailure): string {
     return spaced([summary, [messageWithout(verdict, ['console', 'replay', 'debug'])], consoleOutput]).join('\n')
   }
   const { headline, sentence, code } = diagram
-  const line = code && printable(`Line ${code.line}: ${code.note}${describeCallers(code.callers)}`)
+  const line = code && printable(`${code.file}:${code.line}: ${code.note}${describeCallers(code.callers)}`)
   return spaced([
     [plainText(printable(headline ?? `${sentence.should}, but ${sentence.but}.`)), ...explanationLines(diagram, plain)],
     figureLines(diagram, plain),

@@ -1,61 +1,24 @@
 import { existsSync } from 'node:fs'
-import type { SourceMapPayload } from 'node:module'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { runInNewContext } from 'node:vm'
-import {
-  build,
-  type BuildFailure,
-  type BuildOptions,
-  type Message,
-  type Metafile,
-  type OnLoadResult,
-  type OnResolveResult,
-  type Plugin,
-} from 'esbuild'
+import { build, type BuildFailure, type BuildOptions, type Message, type Metafile, type OutputFile } from 'esbuild'
 import { fileKinds } from '../../shared/file-limits.ts'
-import { shiftColumns } from '../map-insertions.ts'
-import type { Shift } from '../syntax-tree.ts'
-import { findComputedImports } from './computed-imports.ts'
 import { exposeState, exposeStateToDebugger } from './expose-state.ts'
 import { followLinks } from './follow-links.ts'
+import { labBuildOptions, labPrefix, scriptFormat, withoutLabPrefix, type BuildHost } from './lab-build.ts'
 import { LabProblem, readLabFile } from './lab-file.ts'
-import { capstoneLibrary, codeFile, importProblem, labLibrary, nestingProblem, resolveImport } from './source-rules.ts'
+import { editScript, toLabScript, type LabScript } from './lab-script.ts'
+import { labLibrary } from './source-rules.ts'
 
 /** A lab's files, bundled as an ES module with an inline source map. */
 export interface Bundle {
   readonly code: string
 }
 
-/** A lab's files, bundled as a script that assigns their exports to the variable `lab`. */
-export interface LabScript {
-  readonly code: string
-  readonly map: SourceMapPayload
-}
-
-type ResolveLibrary = (name: string) => OnResolveResult
+type ResolveLibrary = BuildHost['resolveLibrary']
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
-
-/** The esbuild namespace for the files that {@link labFiles} loads. */
-const labNamespace = 'lab'
-
-/** A virtual entry point, which {@link labFiles} resolves to the lab's main file. */
-const entry = 'lab-entry'
-
-/** Not the student's directory, because esbuild reads configuration files from its working directory. */
-const workingDir = join(projectRoot, 'compiler')
-
-const commonOptions: BuildOptions = {
-  bundle: true,
-  write: false,
-  target: 'es2024',
-  sourcesContent: false,
-  logLevel: 'silent',
-  absWorkingDir: workingDir,
-  outdir: workingDir,
-  tsconfigRaw: {},
-}
 
 const foreignFileProblem = `can't bundle the code: a lab may import only "${labLibrary}" and files in its own directory`
 
@@ -66,39 +29,29 @@ const foreignFileProblem = `can't bundle the code: a lab may import only "${labL
  */
 export async function bundleLab(dir: string, file: string): Promise<Bundle> {
   const library: ResolveLibrary = (name) => ({ path: import.meta.resolve(name), external: true })
-  const [code] = await bundleWith({ format: 'esm', sourcemap: 'inline', define: hideNodeGlobals() }, library, dir, file)
-  return { code: exposeState(code!, `${labNamespace}:`) }
+  const [output] = await bundleWith(
+    { format: 'esm', sourcemap: 'inline', define: hideNodeGlobals() },
+    library,
+    dir,
+    file,
+  )
+  return { code: exposeState(output!.text, labPrefix) }
 }
 
 /** Bundles a lab as a self-contained script, for a realm that has no module loader. */
 export async function bundleScript(dir: string, file: string): Promise<LabScript> {
-  const { code, map } = await bundlePlainScript(dir, file)
-  const shifts: Shift[] = []
-  const exposed = exposeState(code, `${labNamespace}:`, shifts)
-  return { code: exposed, map: shiftColumns(map, shifts) }
+  return editScript(await bundlePlainScript(dir, file), (code, shifts) => exposeState(code, labPrefix, shifts))
 }
 
 /** Returns the same code as {@link bundleScript}, along with the debugger's copy. */
 export async function bundleForPlayer(dir: string, file: string): Promise<{ code: string; debugCode: string }> {
   const { code } = await bundlePlainScript(dir, file)
-  return { code: exposeState(code, `${labNamespace}:`), debugCode: exposeStateToDebugger(code, `${labNamespace}:`) }
+  return { code: exposeState(code, labPrefix), debugCode: exposeStateToDebugger(code, labPrefix) }
 }
 
 async function bundlePlainScript(dir: string, file: string): Promise<LabScript> {
-  // The realm doesn't support import() either, so any remaining dynamic import fails at runtime.
-  const options = {
-    format: 'iife',
-    globalName: 'lab',
-    sourcemap: 'external',
-    supported: { 'dynamic-import': false },
-  } as const
   const library: ResolveLibrary = (name) => ({ path: join(projectRoot, 'engine', `${basename(name)}.ts`) })
-  const [map, code] = await bundleWith(options, library, dir, file)
-  const { sources, ...rest } = JSON.parse(map!) as SourceMapPayload
-  return {
-    code: code!,
-    map: { ...rest, sources: sources.map((source) => stripNamespace(source!)) },
-  }
+  return toLabScript(await bundleWith(scriptFormat, library, dir, file))
 }
 
 /** Renames the globals that the grader doesn't provide. Clocks and randomness stay, because `run --check` reports them. */
@@ -118,26 +71,27 @@ function hideNodeGlobals(): Record<string, string> {
 /** Returns esbuild's output files: either the code alone, or the source map followed by the code. */
 async function bundleWith(
   formatOptions: BuildOptions,
-  library: ResolveLibrary,
+  resolveLibrary: ResolveLibrary,
   dir: string,
   file: string,
-): Promise<readonly string[]> {
+): Promise<readonly OutputFile[]> {
   const main = existsSync(dir) ? followLinks(dir, file) : file
   if (main === undefined)
     throw new LabProblem(`${file} is a symlink to a file outside its directory, so submit the file itself instead`)
   if (!existsSync(join(dir, main)))
     throw new LabProblem(`couldn't find ${file} (the lab's main file must have this name)`)
-  const options = { ...commonOptions, ...formatOptions }
+  const host: BuildHost = {
+    build,
+    workingDir: join(projectRoot, 'compiler'),
+    realPath: (path) => followLinks(dir, path),
+    exists: (path) => existsSync(join(dir, path)),
+    read: (path) => readSource(dir, path),
+    resolveLibrary,
+  }
   try {
-    const { outputFiles, metafile } = await build({
-      ...options,
-      entryPoints: [entry],
-      metafile: true,
-      logOverride: { 'empty-glob': 'error' },
-      plugins: [labFiles(dir, file, library, options)],
-    })
+    const { outputFiles, metafile } = await build(labBuildOptions(file, formatOptions, host))
     if (hasForeignInput(metafile)) throw new LabProblem(foreignFileProblem)
-    return outputFiles!.map(({ text }) => text)
+    return outputFiles
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>
     if (errors === undefined) throw error
@@ -147,7 +101,7 @@ async function bundleWith(
 }
 
 /**
- * Denies by default: every input must be a file that {@link labFiles} loaded, the library that it resolved, or something
+ * Denies by default: every input must be a file that our plugin loaded, the library that it resolved, or something
  * that the library imports. A file that esbuild found by itself is none of these, because no import leads to it.
  */
 function hasForeignInput({ inputs }: Metafile): boolean {
@@ -164,60 +118,17 @@ function isAboutOwnCode({ id, text, location, pluginName }: Message): boolean {
   return pluginName !== '' || (isLabPath(location?.file ?? '') && !isFailedSearch)
 }
 
-/**
- * Resolves and loads the student's files ourselves, so that esbuild never opens a package.json, source map, or pipe
- * next to them.
- */
-function labFiles(dir: string, file: string, library: ResolveLibrary, options: BuildOptions): Plugin {
-  // A link out of the directory counts as existing, so that its error doesn't depend on what's there.
-  const exists = (path: string): boolean => {
-    const target = followLinks(dir, path)
-    return target === undefined || existsSync(join(dir, target))
-  }
-  // The target's name selects the loader, so a link mustn't lead to another kind of file, such as CSS.
-  const isLabFile = (path: string): boolean => codeFile.test(followLinks(dir, path) ?? '') && exists(path)
-  return {
-    name: 'lab-files',
-    setup(build) {
-      build.onResolve({ filter: new RegExp(`^${entry}$`) }, ({ kind }) =>
-        kind === 'entry-point' ? { path: file, namespace: labNamespace } : undefined,
-      )
-      // Limit this hook to the student's files, because esbuild would otherwise call back for every import in the
-      // engine.
-      build.onResolve({ filter: /.*/, namespace: labNamespace }, ({ path, kind, importer }) => {
-        const labImport = { importer, specifier: path, isDynamic: kind === 'dynamic-import', mainFile: file }
-        const target = resolveImport(labImport, isLabFile)
-        if (target === undefined) return { errors: [{ text: importProblem(labImport, exists) }] }
-        if (target === labLibrary || target === capstoneLibrary) return library(target)
-        return { path: followLinks(dir, target)!, namespace: labNamespace }
-      })
-      build.onLoad({ filter: /.*/, namespace: labNamespace }, ({ path }) => load(dir, path, options))
-    },
-  }
-}
-
-async function load(dir: string, name: string, options: BuildOptions): Promise<OnLoadResult> {
+function readSource(dir: string, name: string): ReturnType<BuildHost['read']> {
   try {
-    const { text } = readLabFile(join(dir, followLinks(dir, name)!), name, fileKinds.labCode.maxBytes)
-    const problem = nestingProblem(name, text)
-    if (problem !== undefined) throw new LabProblem(problem)
-    if (name.endsWith('.json')) return { contents: text, loader: 'json' }
-    const errors = await findComputedImports(name, text, options)
-    // esbuild uses the last sourceMappingURL comment, so appending an empty map overrides the student's.
-    const noMap = text.includes('sourceMappingURL=') ? '\n//# sourceMappingURL=data:application/json,{}' : ''
-    return { contents: text + noMap, loader: 'default', resolveDir: workingDir, errors }
+    return readLabFile(join(dir, followLinks(dir, name)!), name, fileKinds.labCode.maxBytes)
   } catch (error) {
-    if (error instanceof LabProblem) return { errors: [{ text: error.message }] }
+    if (error instanceof LabProblem) return { problem: error.message }
     throw error
   }
 }
 
 function isLabPath(path: string): boolean {
-  return path.startsWith(`${labNamespace}:`)
-}
-
-function stripNamespace(source: string): string {
-  return isLabPath(source) ? source.slice(labNamespace.length + 1) : source
+  return path.startsWith(labPrefix)
 }
 
 /**
@@ -228,6 +139,6 @@ function formatBuildError({ text: rawText, location }: Message): string {
   const text = rawText.replace(/\s*[\n\r\u2028\u2029]\s*/g, ' ')
   if (location === null) return text
   const line = location.lineText.trim()
-  const position = `${stripNamespace(location.file)}:${location.line}:${location.column + 1}`
+  const position = `${withoutLabPrefix(location.file)}:${location.line}:${location.column + 1}`
   return `${position}: ${text}${line === '' ? '' : `\n    ${line}`}`
 }

@@ -1,4 +1,4 @@
-import { build, type BuildFailure, type BuildOptions, type Message, type PartialMessage } from 'esbuild'
+import type { BuildFailure, BuildOptions, BuildResult, Message, PartialMessage } from 'esbuild'
 import { computedPathProblem } from './source-rules.ts'
 
 const diagnostics = { 'unsupported-require-call': 'error', 'unsupported-dynamic-import': 'error' } as const
@@ -18,16 +18,16 @@ const padding = '\v'
  * tell the copy from the original can still get past this, and make either build search the disk, so the bundler also
  * checks its inputs. SECURITY.md says what such code can learn.
  *
- * @param options The real build's options, so that both parse the file in the same way.
+ * @param build Adds the real build's options, so that both parse the file in the same way.
  */
 export async function findComputedImports(
   name: string,
   text: string,
-  options: BuildOptions,
+  build: (options: BuildOptions) => Promise<BuildResult>,
 ): Promise<PartialMessage[]> {
   // Without a `resolveDir`, esbuild doesn't resolve a literal path. It still expands a glob, from the working directory.
   const stdin = { contents: text.replace(beforeLeadingDot, padding), sourcefile: name, loader: 'default' } as const
-  const { errors } = await build({ ...options, stdin, sourcemap: false, logOverride: diagnostics }).catch(
+  const { errors } = await build({ stdin, sourcemap: false, logOverride: diagnostics }).catch(
     (error: BuildFailure) => error,
   )
   return errors.filter(isComputedPath).map(({ location }) => {

@@ -23,26 +23,21 @@ const captureFunction = 'peerlab$capture'
  * The code never calls them itself. We never insert a line break, but a source map's columns need `shifts`.
  * This also applies {@link markPromises}, to save parsing the code twice.
  *
- * @param code JavaScript: either one compiled file, or an esbuild bundle.
- * @param sourcePrefix For a bundle, the start of the comments that esbuild puts above the student's files.
+ * @param code An esbuild bundle.
+ * @param sourcePrefix The start of the comments that esbuild puts above the student's files.
  */
-export function exposeState(code: string, sourcePrefix?: string, shifts?: Shift[]): string {
+export function exposeState(code: string, sourcePrefix: string, shifts?: Shift[]): string {
   return instrument(code, sourcePrefix, captureClosures, shifts)
 }
 
 /** Like {@link exposeState}, but covers every closure. The result needs the registry that `traceClosures` describes. */
-export function exposeStateToDebugger(code: string, sourcePrefix?: string): string {
-  return instrument(code, sourcePrefix, traceClosures)
+export function exposeStateToDebugger(code: string, sourcePrefix: string, shifts?: Shift[]): string {
+  return instrument(code, sourcePrefix, traceClosures, shifts)
 }
 
 type ExposeClosures = (statements: readonly AnyNode[]) => Insertion[]
 
-function instrument(
-  code: string,
-  sourcePrefix: string | undefined,
-  exposeClosures: ExposeClosures,
-  shifts?: Shift[],
-): string {
+function instrument(code: string, sourcePrefix: string, exposeClosures: ExposeClosures, shifts?: Shift[]): string {
   if (code.includes(variablesFunction)) return code
   try {
     return withInsertions(code, findInsertions(code, sourcePrefix, exposeClosures), undefined, shifts)
@@ -53,16 +48,16 @@ function instrument(
   }
 }
 
-function findInsertions(code: string, sourcePrefix: string | undefined, exposeClosures: ExposeClosures): Insertion[] {
+function findInsertions(code: string, sourcePrefix: string, exposeClosures: ExposeClosures): Insertion[] {
   const comments: Comment[] = []
   const program = parse(code, { ecmaVersion: 'latest', allowImportExportEverywhere: true, onComment: comments })
-  const statements = sourcePrefix === undefined ? program.body : studentStatements(program, comments, sourcePrefix)
+  const statements = studentStatements(program, comments, sourcePrefix)
   const classes: Class[] = []
-  const assigned = new Map<string, string>()
+  const assigned = new Set<string>()
   for (const statement of statements) {
     walk(statement, (node) => {
       if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression') classes.push(node)
-      for (const [name, expression] of assignedBy(node)) assigned.set(name, expression)
+      for (const name of assignedBy(node)) assigned.add(name)
     })
   }
   const promises = markPromises(statements)
@@ -118,16 +113,9 @@ function unwrap({ body }: Program): AnyNode[] {
   return call.callee.body.type === 'BlockStatement' ? call.callee.body.body : body
 }
 
-/** Returns the variables that a node assigns to, each with the expression that reads its current value. */
-function assignedBy(node: AnyNode): (readonly [name: string, expression: string])[] {
-  if (node.type !== 'AssignmentExpression' && node.type !== 'UpdateExpression') return []
-  const target = node.type === 'UpdateExpression' ? node.argument : node.left
-  if (target.type !== 'MemberExpression') return namesIn(target as Pattern).map((name) => [name, name])
-  // Sucrase exports a variable with `exports.a = a`, and only uses `exports.a` from then on.
-  const { object, property, computed } = target
-  if (computed || object.type !== 'Identifier' || object.name !== 'exports' || property.type !== 'Identifier') return []
-  const isMove = 'right' in node && node.right.type === 'Identifier' && node.right.name === property.name
-  return isMove ? [] : [[property.name, `exports.${property.name}`]]
+function assignedBy(node: AnyNode): string[] {
+  if (node.type === 'UpdateExpression') return namesIn(node.argument as Pattern)
+  return node.type === 'AssignmentExpression' ? namesIn(node.left) : []
 }
 
 function readersOf(node: Class): string {
@@ -152,14 +140,12 @@ function hasStaticFields(node: Class): boolean {
 }
 
 /** Leaves out functions, imports, and primitive constants, since they aren't state. */
-function variablesIn(statement: AnyNode, assigned: ReadonlyMap<string, string>): string[] {
+function variablesIn(statement: AnyNode, assigned: ReadonlySet<string>): string[] {
   if (statement.type === 'ClassDeclaration')
     return statement.id && hasStaticFields(statement) ? [statement.id.name] : []
   if (statement.type !== 'VariableDeclaration') return []
   return statement.declarations.flatMap(({ id, init }) =>
-    namesIn(id)
-      .filter((name) => !/_exports\d*$/.test(name) && (assigned.has(name) || canHoldState(init)))
-      .map((name) => `${name}:${assigned.get(name) ?? name}`),
+    namesIn(id).filter((name) => !/_exports\d*$/.test(name) && (assigned.has(name) || canHoldState(init))),
   )
 }
 
@@ -169,8 +155,8 @@ function canHoldState(value: AnyNode | null | undefined): boolean {
   return !/Literal$|FunctionExpression$|^(?:Binary|Unary)Expression$/.test(value.type) && !isGenerated(value)
 }
 
-/** Matches the variables that compilers create for imports and exports. */
+/** Matches the variables that esbuild creates for imports and exports. */
 function isGenerated(value: AnyNode | null | undefined): boolean {
   if (value?.type !== 'CallExpression' || value.callee.type !== 'Identifier') return false
-  return /^(?:require|_interopRequire\w+|__esm|__commonJS|__toESM)$/.test(value.callee.name)
+  return /^(?:__esm|__commonJS|__toESM)$/.test(value.callee.name)
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { readText } from '../../shared/read-text.ts'
+import type { LabScript } from './lab-script.ts'
 
 /** Everything a slide needs to run a lab's code. */
 export interface LabCode {
@@ -13,6 +14,11 @@ export interface LabCode {
   readonly code?: string
   /** The debugger's copy of `code`. Without it, the debugger can't see inside callbacks. */
   readonly debugCode?: string
+  /** The source maps of `code` and `debugCode`. Without them, errors and the debugger can't name a line. */
+  readonly map?: LabScript['map']
+  readonly debugMap?: LabScript['map']
+  /** Gives the nodes their own module variables, as the grader does. By default, they share one copy. */
+  readonly isolatesNodes?: boolean
   /** The WebAssembly module in base64, which takes the place of `code` if the lab is written in Rust or Go. */
   readonly module?: string
   /** The error message if bundling failed. */

@@ -1,5 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { decodeText } from '../../shared/decode-text.ts'
+import { sizeProblem } from './source-rules.ts'
 
 /** A problem with a submission that prevents grading. The message names the file and suggests a fix. */
 export class LabProblem extends Error {
@@ -45,7 +46,5 @@ export function readFileBytes(path: string, name: string, maxBytes: number): { b
 }
 
 export function tooLarge(name: string, size: number, maxBytes: number): LabProblem {
-  return new LabProblem(
-    `${name} is too large (${size.toLocaleString('en-US')} bytes, but the limit is ${maxBytes.toLocaleString('en-US')})`,
-  )
+  return new LabProblem(sizeProblem(name, size, maxBytes))
 }

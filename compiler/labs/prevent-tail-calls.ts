@@ -1,11 +1,11 @@
 import { parse, type AnyNode } from 'acorn'
-import { walk, withInsertions, type Insertion } from '../syntax-tree.ts'
+import { walk, withInsertions, type Insertion, type Shift } from '../syntax-tree.ts'
 
 /**
  * Rewrites `return f()` as `return [f()][0]`, without moving any line. WebKit drops the caller's stack frame in a tail
  * call, so an error would lose the student's line, and infinite recursion would hang instead of overflowing the stack.
  */
-export function preventTailCalls(script: string): string {
+export function preventTailCalls(script: string, shifts?: Shift[]): string {
   const insertions: Insertion[] = []
   try {
     walk(parse(script, { ecmaVersion: 'latest' }), (node) => {
@@ -16,7 +16,7 @@ export function preventTailCalls(script: string): string {
     if (error instanceof SyntaxError || error instanceof RangeError) return script
     throw error
   }
-  return withInsertions(script, insertions)
+  return withInsertions(script, insertions, undefined, shifts)
 }
 
 function returnedBy(node: AnyNode): AnyNode | undefined {

@@ -1,7 +1,4 @@
-/**
- * The rules for a student's source files. The bundler (bundle.ts) applies them for the CLI, the grader, and the slides.
- * The practice site has its own compiler and applies them in the browser, so this file can't use Node's modules.
- */
+/** The rules for a student's source files. The practice site applies them too, so this file can't use Node's modules. */
 
 /** The package that every lab may import. */
 export const labLibrary = '@peerlab/engine/lab'
@@ -88,6 +85,10 @@ export function nestingProblem(name: string, text: string): string | undefined {
     if (depth > maxNesting) return `${name} nests brackets more than ${maxNesting} deep: split the code into functions`
   }
   return undefined
+}
+
+export function sizeProblem(name: string, size: number, maxBytes: number): string {
+  return `${name} is too large (${size.toLocaleString('en-US')} bytes, but the limit is ${maxBytes.toLocaleString('en-US')})`
 }
 
 function normalize(path: string): string {

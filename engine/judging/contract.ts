@@ -18,10 +18,7 @@ export interface SubjectFactory {
 }
 
 export interface SubjectOptions {
-  /**
-   * Runs all nodes in one realm, as slides do, which exposes accidentally shared state. The default depends on the
-   * grader.
-   */
+  /** Runs all nodes in one realm, as slides do, which exposes accidentally shared state. Default: false. */
   readonly together?: boolean
   /** The titles of the properties that the run checks. A hidden test's failure can only show one that a public test lists. */
   readonly properties?: readonly string[]
@@ -120,6 +117,8 @@ export interface Finding {
   readonly isFullSize?: true
   /** Set if the run's zero-delay timers were merged into the events that set them, which renumbers its events. */
   readonly hasMergedTimers?: true
+  /** Set if the nodes shared and changed module variables, so a replay has to run them in one realm. */
+  readonly sharesVariables?: true
   /** The failing function call, formatted as source code. */
   readonly call?: string
   /** The console output near the failure. A `TaskRecorder` adds it if the code printed anything in that run. */

@@ -298,6 +298,10 @@ function locateThrow(stack: string | undefined): { readonly file: string; readon
   const frames = (stack ?? '')
     .split('\n')
     .filter((line) => /^\s+at /.test(line) && !/[\\/](?:engine|node_modules)[\\/]/.test(line))
-  const location = /([\w.-]+\.(?:[cm]?ts|rs|go))[^\s():]*:(\d+):\d+/.exec(frames[0] ?? '')
+  const [frame = ''] = frames
+  // The sandbox gives a script's path in the lab's directory. Any other path is shortened to the file's name.
+  const location =
+    /^ {4}at (?!\/)([^:\\]+\.[cm]?[jt]s):(\d+):\d+$/.exec(frame) ??
+    /([\w.-]+\.(?:[cm]?ts|rs|go))[^\s():]*:(\d+):\d+/.exec(frame)
   return location === null ? undefined : { file: location[1]!, line: Number(location[2]) }
 }

@@ -74,13 +74,10 @@ export class TaskRecorder {
     }
   }
 
-  /**
-   * Points out variables that the nodes shared and changed in the run behind a finding.
-   *
-   * @param together whether the nodes share one realm. By default, they do if the check asked for it.
-   */
-  async noteSharedState(finding: Finding, together = this.#latest?.options?.together): Promise<Finding> {
-    if (together !== true || finding.kind === 'missing' || this.#latest?.recorder.isSimulated !== true) return finding
+  /** Points out variables that the nodes shared and changed, if the run behind a finding had them share one realm. */
+  async noteSharedState(finding: Finding): Promise<Finding> {
+    if (this.#latest?.options?.together !== true || !this.#latest.recorder.isSimulated) return finding
+    if (finding.kind === 'missing') return finding
     if ((await this.#tryToLocate(finding)) === undefined) return finding
     const { recorder, subject, options } = this.#latest
     const setups = recorder.operations.flatMap((each) => (each.kind === 'create' ? each.setup : []))
@@ -89,7 +86,9 @@ export class TaskRecorder {
     this.#isReplaying = true
     try {
       const note = describeSharedVariables(subject, await this.#createSubject(options), running)
-      return note === undefined ? finding : { ...finding, cause: `${note} ${finding.cause ?? ''}`.trim() }
+      return note === undefined
+        ? finding
+        : { ...finding, sharesVariables: true, cause: `${note} ${finding.cause ?? ''}`.trim() }
     } finally {
       this.#isReplaying = false
     }

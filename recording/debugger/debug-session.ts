@@ -139,7 +139,7 @@ export class DebugSession {
           : undefined,
       actions: actions.map((action, i) => ({ ...action, site: after?.callSites?.[i] })),
       logs: call.logs.map((line) => format.text(line)),
-      error: errorOf(call, format),
+      error: errorOf(call, format, after?.throwSite),
       isDown: call.input === undefined,
       sourceHash: this.#sourceHash,
       handler: after?.handler,

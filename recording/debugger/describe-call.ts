@@ -49,11 +49,11 @@ export function inputOf({ input }: HandlerCall, format: ValueFormatter): StateRo
   return input?.kind === 'command' ? dataRow(input.command, format) : undefined
 }
 
-export function errorOf({ reply }: HandlerCall, format: ValueFormatter): string | undefined {
+export function errorOf({ reply }: HandlerCall, format: ValueFormatter, site?: SourceLine): string | undefined {
   if (reply.ok) return undefined
   const { name, message, stack = '' } = reply.error
-  // Only the practice site evaluates each script under its own filename, so elsewhere only a panic has a location.
-  const [, location] = /[\s(@]([\w.-]+\.ts:\d+|[\w./-]+\.(?:rs|go):\d+):\d+/.exec(stack) ?? []
+  // A panic's stack is already a place in the student's file.
+  const location = site ? `${site.file}:${site.line}` : /[\s(@]([\w./-]+\.(?:rs|go):\d+):\d+/.exec(stack)?.[1]
   return format.text(`${name}: ${message}${location === undefined ? '' : `, at ${location}`}`)
 }
 

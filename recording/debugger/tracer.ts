@@ -1,4 +1,6 @@
-import { LocalSubject, type Effect, type NodeState, type Reply, type StateCollection } from '@peerlab/engine/judging'
+import type { Effect, LocalSubject, NodeState, Reply, StateCollection } from '@peerlab/engine/judging'
+import { ModuleCopies, type LabExports } from '../../compiler/runtime/module-copies.ts'
+import type { SourcePosition } from '../../compiler/runtime/source-positions.ts'
 import { ClosureRegistry } from './closure-registry.ts'
 
 /** Lines start at 1. */
@@ -11,10 +13,11 @@ export interface SourceRange extends SourceLine {
   readonly lastLine: number
 }
 
-/** Maps running code back to the student's files. Both methods return undefined for library code. */
+/** Maps running code back to the student's files. Both methods leave out library code. */
 export interface SourceLocator {
   findFunction(compiledText: string): SourceRange | undefined
-  findTopFrame(stack: string): SourceLine | undefined
+  /** Innermost first. */
+  findFrames(stack: string): readonly SourcePosition[]
 }
 
 /** What the debugger's copy of the code reveals about one handler call. */
@@ -36,17 +39,17 @@ export class Tracer {
   readonly closures = new ClosureRegistry()
   /** Stack traces are slow, so we only take them for this node. */
   tracedNode: number | undefined
-  #subject: LocalSubject | undefined
+  #subject: ModuleCopies | undefined
   #locator: SourceLocator | undefined
   #handler: object | undefined
   readonly #callSites = new WeakMap<Effect, SourceLine | undefined>()
   readonly #callbackIds = new Map<object, number>()
   #reachable = new Set<object>()
 
-  /** @param exports The exports of code that was loaded with {@link closures}. */
-  attach(exports: Record<string, unknown>, locator?: SourceLocator): LocalSubject {
+  /** @param load Evaluates the code with {@link closures}. */
+  attach(load: () => LabExports, together: boolean, locator: SourceLocator): ModuleCopies {
     this.#locator = locator
-    this.#subject = new LocalSubject(exports, {
+    this.#subject = new ModuleCopies(load, together, {
       variablesOf: (object) => {
         if (typeof object === 'function') this.#reachable.add(object)
         return [...this.closures.variablesOf(object), ...builtInStateOf(object)]
@@ -55,7 +58,7 @@ export class Tracer {
         if (node === this.tracedNode) this.#handler = this.closures.unbind(handler)
       },
       onEffect: (node, effect) => {
-        if (node === this.tracedNode) this.#callSites.set(effect, locator?.findTopFrame(currentStack()))
+        if (node === this.tracedNode) this.#callSites.set(effect, this.#findLine(currentStack()))
       },
     })
     return this.#subject
@@ -67,10 +70,10 @@ export class Tracer {
     const handler = this.#handler && this.#locator?.findFunction(Function.prototype.toString.call(this.#handler))
     this.#handler = undefined
     return {
-      ...this.#inspect(this.#subject, node),
+      ...this.#inspect(this.#subject.copyOf(node).subject, node),
       handler,
       callSites: reply.ok ? reply.effects.map((effect) => this.#callSites.get(effect)) : [],
-      throwSite: reply.ok ? undefined : this.#locator?.findTopFrame(reply.error.stack ?? ''),
+      throwSite: reply.ok ? undefined : this.#findLine(reply.error.stack ?? ''),
     }
   }
 
@@ -85,6 +88,11 @@ export class Tracer {
     const callbacks = subject.inspectValue(node, byId)
     this.#reachable = after
     return { state, callbacks }
+  }
+
+  #findLine(stack: string): SourceLine | undefined {
+    const [frame] = this.#locator?.findFrames(stack) ?? []
+    return frame && { file: frame.file, line: frame.line }
   }
 
   #idOf(callback: object): number {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { DebugSession } from '../../recording/debugger/debug-session.ts'
 import { shortenIds } from '../../recording/debugger/short-ids.ts'
-import { compile } from '../../ui/labs/code/compile.ts'
-import { loadForPlayer } from '../../ui/labs/code/load-code.ts'
+import { compileLab } from '../support/compile-lab.ts'
+import { loadLab } from '../../ui/player/lab-files.ts'
 
 const files = {
   'node.ts': `import { Base } from './base.ts'
@@ -24,10 +24,10 @@ export class Base {
 }`,
 }
 
-const code = { ...compile(files), lab: '', class: 'Node', source: '' }
+const code = await compileLab(files)
 const spec = { scenario: 'gossip', seed: 1, parameters: { size: 4, topology: 'complete' }, lab: '03-gossip' }
 const noop = (): void => undefined
-const session = new DebugSession(spec, loadForPlayer(code), async (tracer) => loadForPlayer(code, tracer), noop)
+const session = new DebugSession(spec, await loadLab(code), (tracer) => loadLab(code, {}, tracer), noop)
 
 function last(type: string) {
   const index = session.stepsOf(1).findLastIndex(({ title }) => title.startsWith(type))

@@ -31,7 +31,7 @@ function fieldsSeenBy(subject: LocalSubject) {
 const partSeenBy = (subject: LocalSubject) => fieldsSeenBy(subject)[0][1]
 
 test('the debugger sees inside a built-in part', () => {
-  expect(partSeenBy(new Tracer().attach({ Node })).entries.map(([name]) => name)).toContain('known')
+  expect(partSeenBy(new Tracer().attach(() => ({ Node }))).entries.map(([name]) => name)).toContain('known')
 })
 
 test("the checks don't count a built-in part's state as the student's", () => {
@@ -39,5 +39,5 @@ test("the checks don't count a built-in part's state as the student's", () => {
 })
 
 test("the debugger sees the state that a student's class inherits from a built-in one", () => {
-  expect(fieldsSeenBy(new Tracer().attach({ Node: Heir })).map(([name]) => name)).toContain('known')
+  expect(fieldsSeenBy(new Tracer().attach(() => ({ Node: Heir }))).map(([name]) => name)).toContain('known')
 })

@@ -11,6 +11,7 @@ export const releaseParts: Readonly<Record<string, readonly string[]>> = {
   engine: ['engine/**/', 'recording/**/'],
   slides: ['e2e/slides/walk', 'slides/**/', 'book/**/'],
   site: ['e2e/browser/{crawl,published-site}'],
+  parity: ['e2e/browser/parity'],
   browser: ['e2e/{browser,slides}/**/'],
   rehearsal: ['e2e/package/rehearsal/'],
   package: ['e2e/{package,platforms}/**/', 'repository/**/'],

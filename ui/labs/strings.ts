@@ -18,14 +18,15 @@ export const strings = {
         : `${points} of ${maxPoints} points`,
   },
   checks: {
-    tooNested: 'brackets are nested too deeply; split the code into smaller functions',
     compileTimedOut: [
       'Compiling timed out, possibly because this computer is busy. Press Check to try again.',
       'If compiling keeps timing out, undo your last change.',
     ].join(' '),
-    namespace: (name: string) =>
-      `Namespace "${name}" contains values, which the browser editor can’t compile. Move them to the top level of the file.`,
-    json: (file: string) => `The browser editor can’t import ${file}. Check this lab with “npx peerlab lab watch”.`,
+    unloadable: (error: string) => `Your file threw an error while loading: ${error}`,
+    endless: (place: string, reason: string) =>
+      `Your code was stopped ${place}, because it ${reason}. Look for an infinite loop.`,
+    overLimit: (reason: string) => `Your code was stopped because ${reason}.`,
+    unreadable: (error: string) => `The checks couldn’t process your code’s output: ${error}`,
     workerFailed: 'Couldn’t start the checks in this browser.',
   },
 }

@@ -1,8 +1,10 @@
 import { WasmProgram, WasmSubject, type WasmSubjectOptions } from '@peerlab/engine/judging'
-import { registryName } from '../../compiler/labs/trace-closures.ts'
+import { ModuleCopies } from '../../compiler/runtime/module-copies.ts'
+import { functionRealm } from '../../compiler/runtime/realms.ts'
 import type { Tracer } from '../../recording/debugger/tracer.ts'
 import type { LabCode } from '../../compiler/labs/lab-code.ts'
-import { labOfSubject, loadedLab, type LoadedLab } from '../../recording/loaded-lab.ts'
+import { labOfSubject, type LoadedLab } from '../../recording/loaded-lab.ts'
+import { loadScript } from './load-script.ts'
 
 /** A module is compiled only once, because its nodes start from a snapshot that no run can change. */
 const programs = new WeakMap<LabCode, WasmProgram>()
@@ -17,21 +19,24 @@ export async function loadLab(lab: LabCode, options: WasmSubjectOptions = {}, tr
   const { name, className, source, code = '', debugCode = code, module, problem } = lab
   if (source === undefined) throw new Error(`Couldn't find ${name}. The lab's file must have exactly this name.`)
   if (problem !== undefined) throw new Error(`${name} doesn't compile\n${problem}`)
+  let locator: LoadedLab['locator']
   try {
     if (module !== undefined) {
       if (!programs.has(lab)) programs.set(lab, new WasmProgram(fromBase64(module), options))
       return labOfSubject(new WasmSubject(programs.get(lab)!, options), className, source)
     }
-    if (tracer === undefined) return loadedLab(evaluate(code), className, source)
-    return labOfSubject(tracer.attach(evaluate(debugCode, tracer)), className, source)
+    const script = tracer === undefined ? loadScript(code, lab.map) : loadScript(debugCode, lab.debugMap)
+    locator = script.locator
+    const load = () => script.run({ closures: tracer?.closures })
+    const together = lab.isolatesNodes !== true
+    const subject = tracer?.attach(load, together, locator) ?? new ModuleCopies(load, together)
+    subject.copyOf(functionRealm) // An error at the top level isn't any node's fault.
+    return { ...labOfSubject(subject, className, source), locator }
   } catch (error) {
-    throw new Error(`${name} threw an error while loading: ${error instanceof Error ? error.message : String(error)}`)
+    const { message = String(error), stack = '' } = error instanceof Error ? error : {}
+    const [frame] = locator?.findFrames(stack) ?? []
+    throw new Error(`${frame ? `${frame.file}:${frame.line}` : name} threw an error while loading: ${message}`)
   }
-}
-
-function evaluate(code: string, tracer?: Tracer): Record<string, unknown> {
-  const run: unknown = (0, eval)(`(${registryName}) => {'use strict';${code}\nreturn lab}`)
-  return (run as (registry: unknown) => Record<string, unknown>)(tracer?.closures)
 }
 
 function fromBase64(text: string): Uint8Array {

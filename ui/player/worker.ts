@@ -1,8 +1,8 @@
 /**
  * Runs scenarios off the main thread. Lab code runs in a sandbox, where an infinite loop blocks only its own worker.
  */
-import '../sandbox/hide-crypto.ts'
-import { restrictGlobals } from '../../compiler/labs/restrict-globals.ts'
+import '../sandbox/hide-builtins.ts'
+import { restrictGlobals } from '../../compiler/runtime/restrict-globals.ts'
 import '../../course/modules/module-scenarios.ts'
 import { captureLog } from '../../recording/debugger/replay.ts'
 import type { LabCode } from '../../compiler/labs/lab-code.ts'

@@ -1,4 +1,5 @@
 /** The worker side of a `SandboxedWorker`. It locks down the environment before any untrusted code loads. */
+import { removeExtraGlobals } from '../../compiler/runtime/builtins.ts'
 
 /** A worker's two-way connection to its page. */
 export interface Channel<Incoming, Outgoing> {
@@ -12,16 +13,6 @@ interface WorkerScope {
   onmessage: ((event: { readonly data: unknown; readonly ports: readonly MessagePort[] }) => void) | null
 }
 const scope = globalThis as unknown as WorkerScope
-
-/** The standard JavaScript globals, plus TextEncoder and TextDecoder, which the engine needs. */
-const allowedGlobals = new Set(
-  `globalThis Infinity NaN undefined eval isFinite isNaN parseFloat parseInt decodeURI decodeURIComponent encodeURI
-  encodeURIComponent escape unescape Object Function Boolean Symbol Error AggregateError EvalError RangeError
-  ReferenceError SuppressedError SyntaxError TypeError URIError Number BigInt Math String RegExp Array Int8Array
-  Uint8Array Uint8ClampedArray Int16Array Uint16Array Int32Array Uint32Array BigInt64Array BigUint64Array Float16Array
-  Float32Array Float64Array Map Set WeakMap WeakSet ArrayBuffer DataView JSON Iterator Promise Proxy Reflect
-  DisposableStack AsyncDisposableStack TextEncoder TextDecoder`.split(/\s+/),
-)
 
 /** True if this worker runs in a frame with an opaque origin. */
 export const isSandboxed = scope.origin === 'null'
@@ -41,13 +32,7 @@ export function insideSandbox<Init, Incoming, Outgoing>(
     const post = port!.postMessage.bind(port) as Channel<Incoming, Outgoing>['send']
     let currentListener: (message: Incoming) => void = () => undefined
     port!.onmessage = ({ data }) => currentListener(data as Incoming)
-    removeBrowserGlobals(new Set([...allowedGlobals, ...extraGlobals(init as Init)]))
+    removeExtraGlobals(['TextEncoder', 'TextDecoder', ...extraGlobals(init as Init)])
     start(init as Init, { listen: (listener) => (currentListener = listener), send: post })
-  }
-}
-
-function removeBrowserGlobals(kept: ReadonlySet<string>): void {
-  for (let holder: object = globalThis; holder !== Object.prototype; holder = Object.getPrototypeOf(holder) as object) {
-    for (const name of Reflect.ownKeys(holder)) if (!kept.has(String(name))) Reflect.deleteProperty(holder, name)
   }
 }

@@ -1,8 +1,9 @@
 /**
- * A Content Security Policy that blocks all network access. A worker created from a blob inherits its creator's policy,
+ * A Content Security Policy that blocks `eval` and all network access. A worker created from a blob inherits its creator's policy,
  * so this doesn't depend on any server headers.
  */
-const contentSecurityPolicy = "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; worker-src blob:"
+const contentSecurityPolicy =
+  "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; worker-src blob:"
 
 /** The frame starts the worker, forwards its initial message and port, and reports startup errors. */
 const frameHtml = `<!doctype html><meta http-equiv="content-security-policy" content="${contentSecurityPolicy}"><script>

@@ -3,6 +3,9 @@ type BundleOutput =
   | { readonly type: 'chunk'; readonly code: string }
   | { readonly type: 'asset'; source: string | Uint8Array }
 
+/** The script runs as soon as it arrives, so it follows the elements that it reads, but not the compiler's 5 MB. */
+const scriptPlace = /(?=<script type="application\/gzip"|<\/body>)/
+
 /**
  * Inlines the script and styles into the HTML. A single file can be shared on a USB drive and opened directly, even
  * though browsers block a file:// page from loading other files. It also keeps working offline once it has loaded.
@@ -21,8 +24,8 @@ export function onePagePlugin() {
         for (const [name, file] of Object.entries(bundle)) {
           const tag = new RegExp(`<(script|link)[^>]*"\\./${name.replaceAll('.', '\\.')}"[^>]*>(?:</script>)?`)
           if (file === page || !tag.test(html)) continue
-          const text = file.type === 'chunk' ? inlineScript(file.code) : `<style>${String(file.source)}</style>`
-          html = html.replace(tag, () => text)
+          if (file.type === 'asset') html = html.replace(tag, () => `<style>${String(file.source)}</style>`)
+          else html = html.replace(tag, '').replace(scriptPlace, () => inlineScript(file.code))
           delete bundle[name]
         }
         page.source = html
@@ -36,5 +39,5 @@ export function onePagePlugin() {
  * strings.
  */
 function inlineScript(code: string): string {
-  return `<script type="module">${code.replaceAll(/<(?=\/script|script|!--)/gi, '\\x3C')}</script>`
+  return `<script type="module" async>${code.replaceAll(/<(?=\/script|script|!--)/gi, '\\x3C')}</script>`
 }

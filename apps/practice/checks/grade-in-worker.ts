@@ -1,6 +1,5 @@
 import type { SearchProgress, Verdict } from '@peerlab/engine/judging'
 import { labCodeTimeoutMs, Watchdog } from '../../../ui/player/watchdog.ts'
-import type { LoopPosition } from '../../../ui/labs/code/loop-watch.ts'
 import type { WorkerAnswer, WorkerMessage, GradingRequest } from '../../../ui/labs/code/messages.ts'
 import { workerFor } from '../run-place.ts'
 import { strings } from '../strings.ts'
@@ -16,11 +15,7 @@ export interface GradingListener {
   readonly onAnswer?: (answer: WorkerAnswer) => void
 }
 
-export type GradingResult =
-  | { readonly kind: 'done' }
-  /** The student's code timed out, so its worker was terminated. */
-  | { readonly kind: 'hung'; readonly loop?: LoopPosition | undefined }
-  | { readonly kind: 'broken'; readonly message: string }
+export type GradingResult = Extract<WorkerMessage, { readonly kind: 'done' | 'stopped' | 'unloadable' | 'broken' }>
 
 /** Grades code in a dedicated worker, which is terminated when grading finishes, times out, or is aborted. */
 export function gradeInWorker(
@@ -30,20 +25,17 @@ export function gradeInWorker(
 ): Promise<GradingResult> {
   const worker = workerFor(request)
   const watchdog = new Watchdog()
-  let loop: LoopPosition | undefined
   return new Promise<GradingResult>((resolve) => {
     worker.onerror = (event) => resolve({ kind: 'broken', message: event.message || strings.checks.workerFailed })
     worker.onmessage = ({ data: message }: MessageEvent<WorkerMessage>) => {
       if (signal.aborted) return
       // Console output doesn't reset the watchdog, because an infinite loop can keep printing.
       if (message.kind === 'printed') return listener.onOutput?.(message.text)
-      loop = message.kind === 'looping' ? message.loop : undefined
-      if (message.kind === 'looping') return
-      watchdog.restart(labCodeTimeoutMs, () => resolve({ kind: 'hung', loop }))
+      watchdog.restart(labCodeTimeoutMs, () => resolve({ kind: 'stopped', message: strings.checks.hung }))
       if (message.kind === 'begin') listener.onTaskStart?.(message.task)
       else if (message.kind === 'progress') listener.onProgress?.(message.progress)
       else if (message.kind === 'verdict') listener.onVerdict?.(message.verdict)
-      else if (message.kind === 'done' || message.kind === 'broken') resolve(message)
+      else if (message.kind === 'done' || 'message' in message) resolve(message)
       else if (message.kind !== 'alive') {
         listener.onAnswer?.(message)
         resolve({ kind: 'done' })

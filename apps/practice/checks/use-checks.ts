@@ -4,12 +4,12 @@ import { checkerRule, compileRule } from '../../../stage/protocol/lab-board.ts'
 import { gradeInWorker, type GradingResult } from './grade-in-worker.ts'
 import type { LabCode } from '../../../ui/labs/code/messages.ts'
 import { sandboxes } from '../run-place.ts'
-import { strings } from '../strings.ts'
 
-/** A task that timed out. It has a diagram if the infinite loop's line is known. */
+/** A task whose code had to be stopped. It has a diagram if the infinite loop's line is known. */
 interface Timeout {
   readonly task: string
   readonly status: 'timed-out'
+  readonly message: string
   readonly diagram: FailureDiagram | undefined
 }
 
@@ -20,9 +20,6 @@ interface CheckError {
   /** For the presenter's lab board. With `compileRule`, the code doesn't load, so it can't pass any task. */
   readonly rule: string | undefined
 }
-
-/** Any other error before the first task is the checker's own. */
-const loadErrorPrefix = 'Your file threw an error while loading'
 
 /** Runs a lab's checks one task at a time. Starting a new check cancels the one in progress. */
 export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => void) {
@@ -73,14 +70,15 @@ export function useChecks(onTaskResult: (task: string, hasPassed: boolean) => vo
   /** Returns true if only the current task is to blame. */
   function explainEarlyEnd(result: Exclude<GradingResult, { kind: 'done' }>): boolean {
     const task = current.value
-    if (result.kind === 'broken') {
-      const rule = result.message.startsWith(loadErrorPrefix) ? compileRule : checkerRule
-      error.value = { message: result.message, rule: task === undefined ? rule : undefined }
+    const { message } = result
+    if (result.kind !== 'stopped') {
+      const rule = result.kind === 'unloadable' ? compileRule : checkerRule
+      error.value = { message, rule: task === undefined ? rule : undefined }
       return false
     }
     const diagram = result.loop && drawInfiniteLoop(result.loop)
-    if (task === undefined) error.value = { message: strings.checks.hung, diagram, rule: compileRule }
-    else addVerdict({ task, status: 'timed-out', diagram })
+    if (task === undefined) error.value = { message, diagram, rule: compileRule }
+    else addVerdict({ task, status: 'timed-out', message, diagram })
     return task !== undefined
   }
 

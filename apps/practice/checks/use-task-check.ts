@@ -119,7 +119,7 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     if (error.value && showsError && !shown) return { heading: strings.checks.failed, ...error.value }
     if (shown === undefined) return undefined
     const about = { heading: headingFor(shown.task), task: shown.task }
-    if (shown.status === 'timed-out') return { ...about, message: strings.checks.hung, diagram: shown.diagram }
+    if (shown.status === 'timed-out') return { ...about, message: shown.message, diagram: shown.diagram }
     return { ...about, ...explainFinding(lab, shown.finding, checkedCode.value) }
   })
 

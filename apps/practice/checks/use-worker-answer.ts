@@ -1,6 +1,5 @@
 import { ref, shallowRef, watch, type Ref } from 'vue'
 import type { GradingRequest, WorkerAnswer } from '../../../ui/labs/code/messages.ts'
-import { strings } from '../strings.ts'
 import { gradeInWorker } from './grade-in-worker.ts'
 
 /** Asks a worker about the student's code whenever the request changes. The last answer stays until the next arrives. */
@@ -28,7 +27,7 @@ export function useWorkerAnswer<Kind extends WorkerAnswer['kind']>(
       isRunning.value = false
       if (result.kind === 'done') return
       latest.value = undefined
-      problem.value = result.kind === 'hung' ? strings.checks.hung : result.message
+      problem.value = result.message
     },
     { immediate: true },
   )

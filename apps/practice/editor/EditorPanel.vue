@@ -48,9 +48,7 @@ function restore(files: Files): void {
 }
 
 function onLoad(status: string): void {
-  // The editor already shows this lab's new code, and History has the old.
-  const obvious = `${strings.list.loaded([lab.id])} ${strings.list.replaced([lab.id])}`
-  fileError.value = obvious.startsWith(status) ? '' : status
+  fileError.value = status
   void openTask()
 }
 

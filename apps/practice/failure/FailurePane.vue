@@ -23,8 +23,12 @@ const explanation = computed(() => {
   const { diagram } = failure
   return diagram && explanationHtml({ ...diagram, note: describeCommands(diagram.note ?? '') })
 })
-/** The editor shows every mark. For an exception, the place is the main clue, so we repeat it. */
-const code = computed(() => (failure.diagram?.code?.kind === 'exception' ? failure.diagram.code : undefined))
+/** The editor marks the line, unless it's in a helper. For an exception, the place is the main clue, so we repeat it. */
+const code = computed(() => {
+  const { diagram, code: checked } = failure
+  const isInMainFile = checked?.name.split('/').at(-1) === diagram?.code?.file
+  return diagram?.code?.kind === 'exception' || (checked && !isInMainFile) ? diagram?.code : undefined
+})
 const state = computed(() => failure.diagram?.state)
 const figure = computed(() => failure.diagram?.figure)
 const figureKey = ref(0)
@@ -44,8 +48,8 @@ watch(figure, () => figureKey.value++)
       <div v-if="explanation" v-html="explanation.text"></div>
       <p v-else class="message"><CodeText :text="failure.message" /></p>
       <p v-if="code" class="marked soft">
-        <code>{{ code.method ?? code.file }}</code>
-        <span>{{ strings.marked(code.line) }}{{ describeCallers(code.callers) }}</span>
+        <code>{{ code.file }}</code>
+        <span>{{ strings.marked(code) }}{{ describeCallers(code.callers) }}</span>
       </p>
     </div>
     <SequenceDebugger

@@ -24,7 +24,14 @@ export interface Failure {
 export function explainFinding(lab: Lab, finding: Finding, code: RunnableCode | undefined): Omit<Failure, 'heading'> {
   const { diagram, logs, spec, isChoice } = finding
   const link = { spec: lab.choosesRuns ? spec : { ...spec, lab: lab.id }, ...failureNotes(finding) }
-  return { message: link.failure, diagram, logs, link, isChoice, code }
+  return {
+    message: link.failure,
+    diagram,
+    logs,
+    link,
+    isChoice,
+    code: code && finding.sharesVariables ? { ...code, isolatesNodes: false } : code,
+  }
 }
 
 export function sentenceOf({ diagram, message }: Failure): string {

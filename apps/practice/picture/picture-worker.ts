@@ -27,7 +27,7 @@ export class PictureWorker {
     this.#running = this.#send(order)
     const result = await this.#running
     // Only a sandbox that starts with a WebAssembly module can run one, and it must never be given a script.
-    if (!('scripts' in order.code)) this.#terminate()
+    if (!('counted' in order.code)) this.#terminate()
     return order === this.#latest ? result : undefined
   }
 

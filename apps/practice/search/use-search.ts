@@ -58,13 +58,14 @@ export function useSearch(
       finish({ kind: 'failed', seed, counts, failure: { ...explainFinding(lab, verdict.finding, compiled), test } })
     }
     const result = await gradeInWorker({ kind: 'search', code: compiled, seed }, signal, { onProgress, onVerdict })
-    if (result.kind === 'broken') finish({ kind: 'failed', seed, failure: { message: result.message } })
-    if (result.kind === 'hung') {
+    if (result.kind === 'broken' || result.kind === 'unloadable')
+      finish({ kind: 'failed', seed, failure: { message: result.message } })
+    if (result.kind === 'stopped') {
       const diagram = result.loop && drawInfiniteLoop(result.loop)
       finish({
         kind: 'failed',
         seed,
-        failure: { message: strings.checks.hung, diagram, test: writeSearchTest({ seed }) },
+        failure: { message: result.message, diagram, test: writeSearchTest({ seed }) },
       })
     }
   }

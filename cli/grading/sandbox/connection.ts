@@ -1,5 +1,6 @@
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
-import { ChannelViolation, LineChannel, maxLineBytes } from './line-channel.ts'
+import { SubjectGone } from '@peerlab/engine/judging'
+import { LineChannel, maxLineBytes } from './line-channel.ts'
 import type { SandboxCaller } from './remote-subject.ts'
 
 /** A transport for blocking calls from a worker thread to a sandbox. */
@@ -23,8 +24,7 @@ export function createSandboxCaller(connection: Connection): SandboxCaller {
     while (Atomics.load(responseCounter, 0) === before) Atomics.wait(responseCounter, 0, before)
     const response = (receiveMessageOnPort(port) as { readonly message: string | null | undefined } | undefined)
       ?.message
-    if (response === null)
-      throw new ChannelViolation(`it sent an unsolicited response or more than ${maxLineBytes} bytes`)
+    if (response === null) throw new SubjectGone(`it sent an unsolicited response or more than ${maxLineBytes} bytes`)
     return response
   }
 }

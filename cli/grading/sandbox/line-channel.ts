@@ -1,9 +1,5 @@
 import { readSync, writeSync } from 'node:fs'
-
-/** The other side sent an unsolicited or oversized message. */
-export class ChannelViolation extends Error {
-  override readonly name = 'ChannelViolation'
-}
+import { SubjectGone } from '@peerlab/engine/judging'
 
 /** Large enough for a handler's maximum of 10,000 effects. */
 export const maxLineBytes = 16 << 20
@@ -31,8 +27,8 @@ export class LineChannel {
       length += count
       // A newline at index `count` or later is stale data from an earlier read.
       const end = chunk.indexOf(newline)
-      if (end >= 0 && end < count - 1) throw new ChannelViolation('it sent an unsolicited response')
-      if (length > maxLineBytes) throw new ChannelViolation(`it sent more than ${maxLineBytes} bytes at once`)
+      if (end >= 0 && end < count - 1) throw new SubjectGone('it sent an unsolicited response')
+      if (length > maxLineBytes) throw new SubjectGone(`it sent more than ${maxLineBytes} bytes at once`)
       if (end !== count - 1) {
         parts.push(Buffer.from(chunk.subarray(0, count)))
         continue

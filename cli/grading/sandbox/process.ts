@@ -6,10 +6,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { constants, createContext, Script } from 'node:vm'
-import { hostBase64, type HostBase64 } from './host-base64.ts'
+import { Realms, singleRealmFlag } from '../../../compiler/runtime/realms.ts'
+import { hostCodecs, type HostCodecs } from './host-codecs.ts'
 import { disableNetwork } from './disable-network.ts'
 import { LineChannel } from './line-channel.ts'
-import { privateRealmCount, realmOf, singleRealmFlag } from './realms.ts'
 import { WasmRuntime } from './wasm-runtime.ts'
 
 /** The request handler inside a realm. See realm.ts. */
@@ -35,10 +35,8 @@ const brokenRuntimeResponse = '{"ok":false,"error":{"name":"Error","message":"th
 
 const okResponse = '{"ok":true,"effects":[]}'
 
-let realms = new Map<number, RealmHandler>()
-let salt = 0
+let realms = new Realms<RealmHandler>(0, false)
 let stepLimit = Infinity
-let useSharedRealm = false
 
 let wasmRuntime: WasmRuntime | undefined
 
@@ -60,24 +58,16 @@ function handleRequest(line: string): string {
     return okResponse
   }
   if (operation === 'begin') {
-    realms = new Map()
-    salt = node
-    useSharedRealm = text === singleRealmFlag
+    realms = new Realms(node, text === singleRealmFlag)
     return okResponse
   }
-  const realmId = useSharedRealm ? privateRealmCount : realmOf(node, salt)
-  // A crashed node loses its state. If the node has its own realm, we discard the realm to reset its module variables
-  // too.
-  if (operation === 'remove' && realmId < privateRealmCount) {
-    realms.delete(realmId)
-    return okResponse
-  }
-  let handle = realms.get(realmId)
+  if (operation === 'remove' && realms.discard(node)) return okResponse
+  let handle = realms.get(node)
   if (handle === undefined) {
     const realm = createRealm()
     if (realm.loadError !== undefined) return realm.loadError
     handle = realm.handle
-    realms.set(realmId, handle)
+    realms.set(node, handle)
     // Only forward top-level console output once, rather than once per node.
     if (operation === 'load') return realm.loadResponse
   }
@@ -96,8 +86,8 @@ function createRealm(): {
     // never run.
     microtaskMode: 'afterEvaluate',
   })
-  const begin = realmScript.runInContext(context) as (base64: HostBase64, stepLimit: number) => RealmHandler
-  const handle = begin(hostBase64, stepLimit)
+  const begin = realmScript.runInContext(context) as (codecs: HostCodecs, stepLimit: number) => RealmHandler
+  const handle = begin(hostCodecs, stepLimit)
   let response: string
   try {
     lab.runInContext(context)

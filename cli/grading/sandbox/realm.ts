@@ -4,60 +4,37 @@
  *
  * This file is bundled into a script that evaluates to {@link begin}.
  */
-import 'fast-text-encoding'
 import type { Data } from '@peerlab/engine'
-import {
-  ConsoleBudget,
-  explainMissingGlobal,
-  LocalSubject,
-  type NodeEvent,
-  type NodeSetup,
-} from '@peerlab/engine/judging'
-import { stepCounterName } from './step-name.ts'
-import { restrictGlobals } from '../../../compiler/labs/restrict-globals.ts'
-import type { HostBase64 } from './host-base64.ts'
-import { allocateDecoded, type Base64Codec } from './base64.ts'
-import { lockBuiltins } from './lock-builtins.ts'
-import { deserialize, serialize } from './serialize.ts'
+import { explainMissingGlobal, LocalSubject, type NodeEvent, type NodeSetup } from '@peerlab/engine/judging'
+import { allocateDecoded, type Base64Codec } from '../../../compiler/runtime/base64.ts'
+import { endCall, meter, prepareRealm } from '../../../compiler/runtime/call-meter.ts'
+import { deserialize, serialize } from '../../../compiler/runtime/serialize.ts'
+import type { HostCodecs } from './host-codecs.ts'
+import { createTextCodecs } from './text-codecs.ts'
 
-/**
- * The limit on loop iterations and function calls per handler. The reference solutions need less than 1% of this limit.
- */
-let maxSteps = 100_000_000
-
-/** Thrown when the code exceeds the step limit. */
-class EndlessLoop extends Error {
-  override readonly name = 'EndlessLoop'
-}
-
-const consoleBudget = new ConsoleBudget()
 let subject: LocalSubject | undefined
-let printed = ''
-let steps = 0
-let stepLimitError: EndlessLoop | undefined
-
-let hostCodec: HostBase64
+let hostCodecs: HostCodecs
 
 /** Called once, before the student's code loads. `stepLimit` can only lower the limit. */
-export function begin(codec: HostBase64, stepLimit = Infinity): typeof handle {
-  maxSteps = Math.min(maxSteps, stepLimit)
-  hostCodec = codec
+export function begin(codecs: HostCodecs, stepLimit = Infinity): typeof handle {
+  meter.maxSteps = Math.min(meter.maxSteps, stepLimit)
+  hostCodecs = codecs
   return handle
 }
 
 const base64: Base64Codec = {
-  encode: (bytes) => callHost(() => hostCodec.encode(bytes)),
+  encode: (bytes) => callHost((host) => host.encodeBase64(bytes)),
   decode(text) {
     const bytes = allocateDecoded(text)
-    callHost(() => hostCodec.decodeInto(text, bytes))
+    callHost((host) => host.decodeBase64(text, bytes))
     return bytes
   },
 }
 
 /** An exception from the host process belongs to the host's realm, so we must not let student code catch it. */
-function callHost<T>(call: () => T): T {
+function callHost<T>(call: (host: HostCodecs) => T): T {
   try {
-    return call()
+    return call(hostCodecs)
   } catch {
     throw new RangeError("couldn't convert the bytes, or the stack overflowed")
   }
@@ -67,31 +44,21 @@ function callHost<T>(call: () => T): T {
 function handle(operation: string, text: string, thrown?: unknown): string {
   try {
     const response = execute(operation, text, thrown)
-    return serializeResponse(stepLimitError === undefined ? response : errorResponse(toFailure(stepLimitError)))
+    return serializeResponse(meter.error === undefined ? response : errorResponse(toFailure(meter.error)))
   } catch (error) {
     // Reading an error's properties can run getters, which can also exceed the step limit.
-    if (stepLimitError === undefined) throw error
-    return serializeResponse(errorResponse({ name: stepLimitError.name, message: stepLimitError.message }))
+    if (meter.error === undefined) throw error
+    return serializeResponse(errorResponse({ name: meter.error.name, message: meter.error.message }))
   } finally {
-    printed = ''
-    consoleBudget.beginCall()
-    steps = 0
-    stepLimitError = undefined
+    endCall()
   }
 }
 
 /** Mutates `response`, because object spread is slow in a new realm. */
 function serializeResponse(response: { steps?: number; printed?: string }): string {
-  response.steps = steps
-  if (printed !== '') response.printed = printed
+  response.steps = meter.steps
+  if (meter.printed !== '') response.printed = meter.printed
   return serialize(response, base64)
-}
-
-/** Once the limit is exceeded, every later call throws too, so the code can't continue by catching the error. */
-function step(): void {
-  if (++steps <= maxSteps) return
-  stepLimitError ??= new EndlessLoop(`exceeded ${maxSteps / 1e6} million steps`)
-  throw stepLimitError
 }
 
 function execute(operation: string, text: string, thrown: unknown): object {
@@ -136,8 +103,5 @@ function toFailure(error: unknown): object {
   return { name: String(name), message: explainMissingGlobal(String(message)), stack: String(stack) }
 }
 
-restrictGlobals((text) => (printed += `${text}\n`), consoleBudget, step)
-lockBuiltins()
-Object.defineProperty(globalThis, stepCounterName, { value: step })
-// For the body of a `with` statement. See count-steps.ts.
-Object.defineProperty(Boolean.prototype, stepCounterName, { value: step })
+Object.assign(globalThis, createTextCodecs(callHost))
+prepareRealm()

@@ -1,4 +1,4 @@
-import { SourceMap, type SourceMapPayload } from 'node:module'
+import type { SourceMapPayload } from 'node:module'
 import { copyData, type Data } from '@peerlab/engine'
 import {
   handlerNames,
@@ -19,11 +19,14 @@ import {
   type Subject,
   type SubjectFailure,
 } from '@peerlab/engine/judging'
-import { hideCounters } from './hide-counters.ts'
-import { ChannelViolation } from './line-channel.ts'
+import { hideCounters } from '../../../compiler/runtime/hide-counters.ts'
+import { EndlessLoop } from '../../../compiler/runtime/endless-loop.ts'
+import { StorageUsage } from '../../../compiler/runtime/storage-usage.ts'
 import { parseSize, parseState } from './parse-state.ts'
-import { deserialize, serialize } from './serialize.ts'
-import { functionRealm, singleRealmFlag } from './realms.ts'
+import { deserialize, serialize } from '../../../compiler/runtime/serialize.ts'
+import { functionRealm, singleRealmFlag } from '../../../compiler/runtime/realms.ts'
+import { findFrames, formatFrames } from '../../../compiler/runtime/source-positions.ts'
+import type { TaskUsage } from '../../../compiler/runtime/task-usage.ts'
 
 /** Sends a line to the sandbox and blocks until it responds. Returns undefined if the sandbox has exited. */
 export type SandboxCaller = (line: string) => string | undefined
@@ -32,34 +35,12 @@ export interface RemoteOptions {
   readonly callSandbox: SandboxCaller
   /** The bundle's source map, which maps stack traces to the student's files. A module doesn't have one. */
   readonly sourceMap: SourceMapPayload | undefined
-  /** Receives untrusted console output, and its share of the response's length, which must not count toward a limit. */
-  readonly onPrint: (text: string, serializedChars: number) => void
-  /** Receives the number of steps that each call took. */
-  readonly onSteps?: (steps: number) => void
-  /** Receives the serialized length of each large stored value that a node replaces or deletes. */
-  readonly onOverwrite?: (chars: number) => void
+  /** Receives untrusted console output, which doesn't count toward a limit. */
+  readonly onPrint: (text: string) => void
+  readonly usage?: Omit<TaskUsage, 'reset'>
   /** Runs all nodes in one realm. */
   readonly together?: boolean
 }
-
-/** Thrown when the code exceeds the step limit for one call. */
-export class EndlessLoop extends SubjectGone {
-  /** The line that was running, if it's known. */
-  readonly position: SourcePosition | undefined
-
-  constructor(error: SubjectFailure, place: string) {
-    super(`${error.message}${formatErrorLocation(error)}`, place)
-    this.position = locateError(error)
-  }
-}
-
-interface SourcePosition {
-  readonly file: string
-  readonly line: number
-}
-
-/** Storage writes in shorter responses are too small to be worth measuring. */
-const minMeasuredChars = 500
 
 /** More than an intact sandbox prints in one call. */
 const maxPrintedChars = 10_000
@@ -73,11 +54,9 @@ const emptyReply: Reply = { ok: true, effects: [] }
 export class RemoteSubject implements Subject {
   readonly #options: RemoteOptions
   #hasBegun = false
-  #parsedMap: SourceMap | undefined
   /** The nodes that exist in the sandbox. Removing a node that isn't in this set needs no round trip. */
   readonly #nodes = new Set<number>()
-  /** The serialized length of each large value that a node has stored since it last started, by node and key. */
-  readonly #storedChars = new Map<number, Map<string, number>>()
+  readonly #storage = new StorageUsage((value) => serialize(value).length)
 
   constructor(options: RemoteOptions) {
     this.#options = options
@@ -97,14 +76,14 @@ export class RemoteSubject implements Subject {
   create(setup: NodeSetup): Reply {
     this.#begin(setup.stream[0] ?? 0)
     this.#nodes.add(setup.node)
-    this.#storedChars.set(setup.node, new Map())
+    this.#storage.start(setup.node)
     return this.#request('create', setup.node, serialize(setup), parseReply, 'in the constructor')
   }
 
   deliver(node: number, event: NodeEvent): Reply {
     const read: typeof parseReply = (response, length) => {
       const reply = parseReply(response, length)
-      if (reply.ok) this.#trackStorage(node, reply.effects, length)
+      if (reply.ok) this.#options.usage?.addOverwrite(this.#storage.add(node, reply.effects, length))
       return reply
     }
     const location = `in ${handlerNames[event.kind]}`
@@ -140,22 +119,6 @@ export class RemoteSubject implements Subject {
     return parseSize(this.#readState('measure', node))
   }
 
-  /** @param length The length of the response. The values in it can't count for more than that, however they're encoded. */
-  #trackStorage(node: number, effects: readonly Effect[], length: number): void {
-    const stored = this.#storedChars.get(node)
-    if (stored === undefined) return
-    let remaining = length < minMeasuredChars ? 0 : length
-    for (const effect of effects) {
-      if ((effect?.do !== 'store' && effect?.do !== 'forget') || typeof effect.key !== 'string') continue
-      const previous = stored.get(effect.key)
-      if (previous !== undefined) this.#options.onOverwrite?.(previous)
-      const chars = effect.do === 'store' && remaining > 0 ? serialize(effect.value ?? null).length : 0
-      if (chars === 0) stored.delete(effect.key)
-      else stored.set(effect.key, Math.min(chars, remaining))
-      remaining -= chars
-    }
-  }
-
   /** Bypasses `#request`, because inspection must not add to the code's step count or console output. */
   #readState(operation: string, node: number): unknown {
     if (!this.#nodes.has(node)) return undefined
@@ -187,9 +150,10 @@ export class RemoteSubject implements Subject {
       const response = deserialize(responseText) as Readonly<Record<string, unknown>>
       if (typeof response['printed'] === 'string') {
         const printed = response['printed'].slice(0, maxPrintedChars)
-        this.#options.onPrint(hideCounters(printed), `,"printed":${JSON.stringify(printed)}`.length)
+        this.#options.usage?.addResponse(-`,"printed":${JSON.stringify(printed)}`.length)
+        this.#options.onPrint(hideCounters(printed))
       }
-      if (typeof response['steps'] === 'number') this.#options.onSteps?.(response['steps'])
+      if (typeof response['steps'] === 'number') this.#options.usage?.addSteps(response['steps'])
       const tracing = readTracing?.(response, responseText.length)
       if (response['ok'] === true) return Object.assign(read(response, responseText.length), tracing)
       const error = this.#parseFailure(response['error'])
@@ -207,12 +171,12 @@ export class RemoteSubject implements Subject {
   #send(line: string, location: string): string {
     try {
       const responseText = this.#options.callSandbox(line)
-      if (responseText !== undefined) return responseText
+      if (responseText === undefined) throw new SubjectGone()
+      this.#options.usage?.addResponse(responseText.length)
+      return responseText
     } catch (error) {
-      if (error instanceof ChannelViolation) throw new SubjectGone(error.message, location)
-      throw error
+      throw error instanceof SubjectGone ? new SubjectGone(error.offence, location) : error
     }
-    throw new SubjectGone(undefined, location)
   }
 
   #parseFailure(error: unknown): SubjectFailure {
@@ -229,13 +193,7 @@ export class RemoteSubject implements Subject {
   #mapStack(stack: string): string {
     const { sourceMap } = this.#options
     if (sourceMap === undefined) return /^ {4}at [\w./-]{1,200}:\d+:\d+$/m.exec(stack)?.[0] ?? ''
-    const map = (this.#parsedMap ??= new SourceMap(sourceMap))
-    return [...stack.matchAll(/lab\.js:(\d+):(\d+)/g)]
-      .map(([, line, column]) => map.findEntry(Number(line) - 1, Number(column) - 1))
-      .filter((entry) => 'originalSource' in entry)
-      .filter(({ originalSource }) => !originalSource.startsWith('../'))
-      .map((entry) => `    at ${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`)
-      .join('\n')
+    return formatFrames(findFrames(stack, sourceMap))
   }
 }
 
@@ -285,17 +243,6 @@ function isPlain(value: unknown, depth: number): boolean {
     if (key === '__proto__' || !isPlain((value as Readonly<Record<string, unknown>>)[key], depth - 1)) return false
   }
   return true
-}
-
-/** Formats the location of an error in the student's code, as in `, at gossip.ts:31`. */
-export function formatErrorLocation(error: SubjectFailure): string {
-  const position = locateError(error)
-  return position === undefined ? '' : `, at ${position.file}:${position.line}`
-}
-
-function locateError({ stack = '' }: SubjectFailure): SourcePosition | undefined {
-  const [, file, line] = /^ {4}at (.+):(\d+):\d+$/m.exec(stack) ?? []
-  return file === undefined ? undefined : { file, line: Number(line) }
 }
 
 /** Truncates the text and joins its lines, so that student code can't inject lines into a report. */

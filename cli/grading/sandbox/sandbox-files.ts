@@ -21,7 +21,6 @@ export async function bundleSandboxFiles(): Promise<SandboxFiles> {
       // The wrapper keeps `realm` out of the global scope, where a submission could use it to take over the runtime.
       banner: { js: "(() => { 'use strict'" },
       footer: { js: 'return realm.begin })()' },
-      define: { window: 'globalThis' }, // The TextEncoder polyfill installs itself on `window`.
     }),
   ])
   return { process, realm }

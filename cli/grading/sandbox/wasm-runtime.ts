@@ -12,7 +12,7 @@ import {
   type NodeEvent,
   type NodeSetup,
 } from '@peerlab/engine/judging'
-import { deserialize, serialize } from './serialize.ts'
+import { deserialize, serialize } from '../../../compiler/runtime/serialize.ts'
 
 const maxOutputChars = 4000
 

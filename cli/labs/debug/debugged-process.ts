@@ -7,12 +7,13 @@ import inspector from 'node:inspector'
 import { setTimeout } from 'node:timers/promises'
 import { Script } from 'node:vm'
 import { formatLogLine, nameNodes, SubjectRecorder, type FailingRun, type NodeEvent } from '@peerlab/engine/judging'
-import { restrictGlobals } from '../../../compiler/labs/restrict-globals.ts'
+import type { LabExports } from '../../../compiler/runtime/module-copies.ts'
+import { restrictGlobals } from '../../../compiler/runtime/restrict-globals.ts'
 import { printable } from '../../grading/printable.ts'
 import { breakpointDelayMs, type DebugScript } from './debug-script.ts'
 import { describeOperation, handlerNames, pauseReasons } from './describe-pause.ts'
 import { pauseOnCall, pauseOnLine } from './pause.ts'
-import { lookupOf, perform, ReplaySubject, type LabExports } from './replay.ts'
+import { lookupOf, perform, ReplaySubject } from './replay.ts'
 
 export interface DebugRequest {
   readonly script: DebugScript

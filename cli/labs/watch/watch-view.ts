@@ -147,7 +147,7 @@ export function findPlace(
   code: FailureDiagram['code'],
 ): CodePlace {
   const main = fileToEdit(manifest, language)
-  const pathOf = (file: string): string => join(dirname(main), printable(basename(file)))
+  const pathOf = (file: string): string => join(dirname(main), printable(file))
   const read = (file: string) => (existsSync(pathOf(file)) ? readText(pathOf(file)) : undefined)
   const files = language === 'ts' ? manifest.files : [basename(main)]
   const { file, line, ranges } = taskPlace(

@@ -49,7 +49,7 @@ export class BoardRuns {
     const failure = await this.#previews.find(manifest, files)
     const diagram = failure && (failure.diagram ?? describeError(failure.message ?? failure.status))
     const uploaded = Object.entries(files).map(([path, text]) => ({ path, text }))
-    const marked = uploaded.find(({ path }) => basename(path) === diagram?.code?.file)
+    const marked = uploaded.find(({ path }) => [path, basename(path)].includes(diagram?.code?.file ?? ''))
     const file = marked?.path ?? detectLanguage(manifest, uploaded).source?.main ?? manifest.files[0]!
     const lines = (files[file] ?? '').split(/\r\n?|\n/)
     return {

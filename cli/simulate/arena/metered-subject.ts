@@ -1,7 +1,8 @@
 import type { SourceMapPayload } from 'node:module'
 import type { Data } from '@peerlab/engine'
 import type { CallReply, NodeEvent, NodeSetup, Reply, Subject } from '@peerlab/engine/judging'
-import { EndlessLoop, RemoteSubject, type SandboxCaller } from '../../grading/sandbox/remote-subject.ts'
+import { EndlessLoop } from '../../../compiler/runtime/endless-loop.ts'
+import { RemoteSubject, type SandboxCaller } from '../../grading/sandbox/remote-subject.ts'
 
 /**
  * Per-run resource limits, shared by all of a file's nodes. We count work instead of timing it, so rankings don't
@@ -33,21 +34,12 @@ export class MeteredSubject implements Subject {
   #failure: Failure | undefined
 
   constructor({ ask, sourceMap, onPrint = () => undefined }: MeteredOptions) {
-    this.#subject = new RemoteSubject({
-      callSandbox: (line) => {
-        const response = ask(line)
-        this.#outputChars += response?.length ?? 0
-        return response
-      },
-      sourceMap,
-      onPrint: (text, serializedChars) => {
-        this.#outputChars -= serializedChars
-        onPrint(text)
-      },
-      onSteps: (steps) => {
-        this.#steps += steps
-      },
-    })
+    const usage = {
+      addResponse: (chars: number) => void (this.#outputChars += chars),
+      addSteps: (steps: number) => void (this.#steps += steps),
+      addOverwrite: () => undefined,
+    }
+    this.#subject = new RemoteSubject({ callSandbox: ask, sourceMap, onPrint, usage })
   }
 
   load(): CallReply {

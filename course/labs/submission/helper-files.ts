@@ -20,7 +20,7 @@ export interface HelperSources {
 
 const maxPathBytes = 200
 /** Valid on every operating system, and not hidden. */
-const safeFileName = /^[^.\\/:*?"<>|\p{C}][^\\/:*?"<>|\p{C}]{0,99}$/u
+export const safeFileName = /^[^.\\/:*?"<>|\p{C}][^\\/:*?"<>|\p{C}]{0,99}$/u
 
 /**
  * Returns the main file, and each file that it imports under the path that the import expects. If an import matches no

@@ -2,7 +2,7 @@
 import { handlerNames, type NodeEvent } from '../subject/subject.ts'
 import type { ResponsibleCode } from './failure-diagram.ts'
 
-/** The student's files by name, with the main file first. Compiled code will do if it keeps the line numbers. */
+/** The student's files by their paths in the lab's directory, with the main file first. */
 export type SourceFiles = { readonly [file: string]: string }
 
 export type Position = Omit<ResponsibleCode, 'note'>
@@ -75,11 +75,12 @@ function hasSeveralCallers(sources: SourceFiles, frame: Position): boolean {
 }
 
 function framesOf(stack: string | undefined, sources: SourceFiles): Position[] {
-  const frames = [...(stack ?? '').matchAll(/([^\s(]*[\\/])?([\w.-]+):(\d+):\d+/g)]
-  // The library has files with the same names as some labs' files.
-  return frames.flatMap(([, directory = '', file = '', line]) =>
-    Object.hasOwn(sources, file) && !/(?:^|[\\/])engine[\\/]/.test(directory) ? { file, line: Number(line) } : [],
-  )
+  return [...(stack ?? '').matchAll(/^(?:\s*at )?(.*):(\d+):\d+\)?$/gm)].flatMap(([, path = '', line]) => {
+    if (Object.hasOwn(sources, path)) return { file: path, line: Number(line) }
+    // The library has files with the same names as some labs' files.
+    const file = /(?:^|[\\/])engine[\\/]/.test(path) ? '' : path.split(/[\\/(@]/).at(-1)!
+    return Object.hasOwn(sources, file) ? { file, line: Number(line) } : []
+  })
 }
 
 /**

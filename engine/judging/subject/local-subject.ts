@@ -116,6 +116,11 @@ export class LocalSubject implements Subject {
     return inspected && measureState(inspected)
   }
 
+  /** @internal Returns the node's instance of the student's class. */
+  protocolOf(node: number): Partial<Protocol<Message, Command>> | undefined {
+    return this.#nodes.get(node)?.protocol
+  }
+
   #toInspected(node: number): InspectedNode | undefined {
     const found = this.#nodes.get(node)
     if (found === undefined) return undefined

@@ -8,9 +8,8 @@
  * discv5 checks liveness and returns up to 16 nodes. A full Gnutella 0.6 node suggested other nodes to try. Substrate
  * instead walks a Kademlia DHT, starting from the bootnodes in its chain specification.
  *
- * Simplifications: a connection is just a hello, a welcome, and pings, and source addresses are trusted. Addresses
- * don't age, so they're shared until dials fail. They aren't bucketed by netgroup either, so an attacker with many
- * addresses can take many slots.
+ * Simplifications: a connection is a hello, a welcome, and pings, and source addresses are trusted. Addresses don't age,
+ * so they're shared until dials fail. Without netgroup buckets, an attacker with many addresses can take many slots.
  */
 import type { Address } from '../../core/address.ts'
 import type { Host, Protocol } from '../../core/host.ts'

@@ -115,12 +115,12 @@ test('Results checks the tasks that have no result on this code, and goes on aft
 })
 
 test.each([
-  ['Your file threw an error while loading: x', '0 points', 'code/compile'],
-  ['Uncaught SyntaxError', 'No score yet not checked', 'code/checker'],
-])('after the error "%s", Results shows "%s" and the board gets %s', async (message, score, rule) => {
+  ['unloadable', '0 points', 'code/compile'],
+  ['broken', 'No score yet not checked', 'code/checker'],
+])('if the worker answers "%s", Results shows "%s" and the board gets %s', async (kind, score, rule) => {
   const { page, graders } = await open('results')
   await settle()
-  await graders.find(({ order }) => order.kind === 'judge').say({ kind: 'broken', message })
+  await graders.find(({ order }) => order.kind === 'judge').say({ kind, message: 'An error' })
   await settle()
   expect(page.get('.score').text()).toBe(score)
   expect(page.getComponent({ name: 'RoomButton' }).props('checks').outcome.value.failure.rule).toBe(rule)

@@ -6,21 +6,18 @@ import { LabLanguageService } from '../../../apps/practice/editor/language/servi
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { starterText } from '../../../cli/grading/lab/starter.ts'
-import { compile } from '../../../ui/labs/code/compile.ts'
+import { compileFiles } from '../../support/compile-lab.ts'
 
 const service = new LabLanguageService(collectDeclarations())
 
-test.each(readManifests())("the browser compiles $id's starter and solution, and finds no type errors", (manifest) => {
-  const solved = (file: string): string => readFileSync(join(foldersOf(manifest.id).solution, file), 'utf8')
-  for (const read of [(file: string) => starterText(manifest, file), solved]) {
-    const files = Object.fromEntries(manifest.files.map((file) => [file, read(file)]))
-    const { scripts, faults } = compile(files)
-    expect(faults).toEqual([])
-    // Lab 16g imports types.ts only for its types, so that file has no script.
-    for (const file of manifest.files.filter((each) => each !== 'types.ts')) {
-      // Stack traces refer to lines in the compiled script, so its line numbers must match those of the source.
-      expect(scripts[file]!.split('\n').length).toBe(files[file]!.split('\n').length)
+test.each(readManifests())(
+  "the browser compiles $id's starter and solution, and finds no type errors",
+  async (manifest) => {
+    const solved = (file: string): string => readFileSync(join(foldersOf(manifest.id).solution, file), 'utf8')
+    for (const read of [(file: string) => starterText(manifest, file), solved]) {
+      const files = Object.fromEntries(manifest.files.map((file) => [file, read(file)]))
+      expect((await compileFiles(files)).faults).toEqual([])
+      for (const file of manifest.files) expect(service.typeErrors({ files, file, at: 0 })).toEqual([])
     }
-    for (const file of manifest.files) expect(service.typeErrors({ files, file, at: 0 })).toEqual([])
-  }
-})
+  },
+)

@@ -11,7 +11,7 @@ import { gradeSubmission } from '../../../cli/labs/grade-submission.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest, readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { parseCommand, toRunLink } from '../../../ui/labs/code/commands.ts'
-import { compile } from '../../../ui/labs/code/compile.ts'
+import { compileFiles } from '../../support/compile-lab.ts'
 import { pack, unpack, type FilesByLab } from '../../../apps/practice/lab-archive.ts'
 import { WorkStore } from '../../../ui/labs/code/work-store.ts'
 import { strings } from '../../../apps/practice/strings.ts'
@@ -190,64 +190,17 @@ describe('saved work', () => {
   })
 })
 
-describe('compile()', () => {
-  test('keeps the line numbers of a solution, because stack traces refer to the compiled script', () => {
-    const source = readFileSync(join(foldersOf('03-gossip').solution, 'gossip.ts'), 'utf8')
-    expect(compile({ 'a.ts': source }).scripts['a.ts']!.split('\n')).toHaveLength(source.split('\n').length)
+test('compile() locates the errors in every file by character, and lists the missing imports', async () => {
+  const { scripts, faults, missing } = await compileFiles({
+    'a.ts': "import './b.ts'\n/* é */ import './c.ts'",
+    'b.ts': 'let é\nlet é',
   })
-
-  test.each([
-    ['const = 3', 1, 7, /unexpected/i],
-    ['let a = 1\nlet a = 2', 2, 5, /already been declared/],
-    ['export class A {\n  f() {\n', 3, 1, /unexpected/i],
-    ["import { readFileSync } from 'node:fs'\nreadFileSync()", 1, 30, /may import only "@peerlab\/engine\/lab"/],
-    ["export * from './other.ts'", 1, 15, /other.ts wasn't found/],
-  ])('reports the line and column of code that the grader would reject: %s', (code, line, column, message) => {
-    const { scripts, faults } = compile({ 'gossip.ts': code })
-    expect(scripts).toEqual({})
-    expect(faults[0]).toMatchObject({ file: 'gossip.ts', line, column })
-    expect(faults[0]!.message).toMatch(message)
-    expect(faults[0]!.message).not.toMatch(/\(\d+:\d+\)/)
-    expect(code.slice(0, faults[0]!.at).split('\n').at(-1)).toHaveLength(column - 1)
-  })
-
-  test('allows type imports and sibling files, and reports the errors in every file', () => {
-    const allowed = "import type { A } from 'node:fs'\nimport { b } from './b.ts'\nexport { b }\nexport const c = b?.d"
-    expect(compile({ 'a.ts': allowed, 'b.ts': 'export const b = {}' })).toMatchObject({
-      scripts: { 'a.ts': expect.stringContaining('?.d') },
-      faults: [],
-    })
-    const { faults } = compile({
-      'a.ts': "import 'x/b.ts'; import './b.ts'",
-      'b.ts': `${'\n'.repeat(10)}let a, a, ${' '.repeat(10)}a`,
-    })
-    expect(faults.map(({ file, message }) => [file, message.at(-1)])).toEqual([
-      ['a.ts', 'y'],
-      ['b.ts', '.'],
-      ['b.ts', '.'],
-    ])
-  })
-
-  test('points to the terminal for a JSON helper, instead of calling it invalid', () => {
-    const { faults } = compile({ 'a.ts': "import './b.json'", 'b.json': '{ "b": 1 }' })
-    expect(faults.map(strings.checks.compileError)).toEqual([strings.checks.json('b.json')])
-  })
-
-  test.each(['namespace A { export const b = 1 }', 'export namespace A.B { namespace C { f() } }'])(
-    'rejects a namespace that contains values: %s',
-    (code) => expect(compile({ 'a.ts': code }).faults).toMatchObject([{ message: strings.checks.namespace('A') }]),
-  )
-
-  test.each(['namespace A { export type B = 1; interface C {} }', 'declare namespace A { const b: 1 }'])(
-    'accepts a namespace that contains only types: %s',
-    (code) => expect(compile({ 'a.ts': code }).faults).toEqual([]),
-  )
-
-  test('reports a readable error when nesting overflows the parser’s stack', () => {
-    expect(compile({ 'a.ts': '{'.repeat(50_000) }).faults).toMatchObject([
-      { line: 1, message: strings.checks.tooNested },
-    ])
-  })
+  expect(scripts).toBeUndefined()
+  expect(missing).toEqual(['./c.ts'])
+  expect(faults).toEqual([
+    { file: 'a.ts', line: 2, column: 16, at: 31, message: expect.stringContaining("c.ts wasn't found") },
+    { file: 'b.ts', line: 2, column: 5, at: 10, message: expect.stringContaining('already been declared') },
+  ])
 })
 
 test.each(manifests.map(({ id }) => id))('no simulation in the README of %s uses code from a different lab', (lab) => {

@@ -4,8 +4,8 @@ import type { Files, Lab } from '../../../ui/labs/code/labs.ts'
 import { strings } from '../../../apps/practice/strings.ts'
 import { digestOf } from '../../../course/labs/passes.ts'
 import { workStorageKey, type Work } from '../../../ui/labs/code/work.ts'
-import { mockModules } from '../../ui/support/mock-modules.ts'
 import { mountComposable, notifyStorageChange, outcomeOf, pass, settle, stopTime } from '../../ui/support/page.ts'
+import { mockCompiler } from '../../ui/support/practice.ts'
 import { FakeWorker } from '../../ui/support/workers.ts'
 
 const starter = { 'a.ts': 'start', 'b.ts': 'help' }
@@ -26,12 +26,12 @@ async function compilerWithWorkers() {
       workers.push(this)
     }
   }
-  mockModules({ '/ui/labs/code/compile-worker.ts?worker&inline': { default: Worker } })
+  mockCompiler(Worker)
   const source = await import('../../../ui/labs/code/compiler.ts')
   /** Makes the worker respond to its latest request. */
   const finish = async (answer?: object): Promise<void> => {
     await settle()
-    await workers.at(-1)!.say(answer ?? compiledOf(workers.at(-1)!.asked.at(-1)!))
+    await workers.at(-1)!.say(answer ?? compiledOf(workers.at(-1)!.asked.at(-1)!.files))
   }
   return { source, workers, finish }
 }
@@ -43,7 +43,7 @@ async function open(before?: Work) {
   const { workers, finish } = await compilerWithWorkers()
   const { useWork } = await import('../../../apps/practice/use-work.ts')
   const { result: page, unmount } = mountComposable(() => useWork(lab))
-  expect(page.compiled.value).toEqual(compiledOf({}))
+  expect(page.compiled.value).toEqual({ faults: [] })
   expect(page.isSaved.value).toBe(true)
   await finish()
   const readSaved = (): Work | undefined => JSON.parse(storage.getItem(workStorageKey('one')) ?? 'null') ?? undefined

@@ -29,6 +29,7 @@ test("the practice site builds to a single file, with local stubs in place of th
         'peerlab:hints',
         'peerlab:starters',
         'peerlab:host-api',
+        'peerlab:gzip',
       ),
       { isInPage: true },
       ...named('peerlab:language', 'peerlab:one-page', 'peerlab:progress'),
@@ -98,7 +99,7 @@ test("registers all of our plugins with Slidev, using PEERLAB_WORKSPACE for labs
       { workspace: workspace ?? root },
       ...others,
       { project: root },
-      ...named('script', 'peerlab:slide-sources'),
+      ...named('peerlab:gzip', 'script', 'peerlab:slide-sources'),
     ])
   }
 })

@@ -1,7 +1,7 @@
 /** Runs the bundler's child process code inside the test process. */
 import { expect, test, vi } from 'vitest'
 import type { BundleMessage, BundleRequest } from '../../../cli/grading/bundle-process.ts'
-import { stepCounterName } from '../../../cli/grading/sandbox/step-name.ts'
+import { stepCounterName } from '../../../compiler/runtime/step-name.ts'
 import { writeFiles } from '../support/class.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 

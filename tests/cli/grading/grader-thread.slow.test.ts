@@ -11,7 +11,7 @@ import {
 } from '@peerlab/engine/judging'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { GraderResponse, LoadRequest, GraderRequest, OutputMessage } from '../../../cli/grading/grader-messages.ts'
-import { singleRealmFlag } from '../../../cli/grading/sandbox/realms.ts'
+import { singleRealmFlag } from '../../../compiler/runtime/realms.ts'
 import { contractModule } from '../support/changing-contract.ts'
 import { replaceBuiltin } from '../support/replace-builtin.ts'
 

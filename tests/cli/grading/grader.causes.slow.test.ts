@@ -1,14 +1,13 @@
 /** Tests that the sandbox and the browser's compiler both point at a failure's real cause. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { LocalSubject } from '@peerlab/engine/judging'
 import { afterAll, expect, test } from 'vitest'
 import { Grader } from '../../../cli/grading/grader.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { gradeFiles } from '../../../cli/labs/grade-submission.ts'
-import { compile } from '../../../ui/labs/code/compile.ts'
-import { loadCode } from '../../../ui/labs/code/load-code.ts'
+import { compileLab } from '../../support/compile-lab.ts'
+import { loadLab } from '../../../ui/player/lab-files.ts'
 
 const grader = new Grader({ concurrency: 1 })
 afterAll(() => grader.close())
@@ -51,10 +50,9 @@ test.each([
   ['Promise.resolve().then(() => 1)', false],
   ['const unused = async () => await 1', true],
   ['({ then(run) { run() } }).then(() => 1)', true],
-])('in the browser, a function that runs %s succeeds: %s', (statement, ok) => {
+])('in the browser, a function that runs %s succeeds: %s', async (statement, ok) => {
   const source = `export function run() { ${statement}; return 1 }\nexport const next = () => 1`
-  const { scripts } = compile({ 'a.ts': source })
-  const subject = new LocalSubject(loadCode({ lab: '', class: '', source, scripts }))
+  const { subject } = await loadLab(await compileLab({ 'a.ts': source }))
   expect(subject.call('run', []).ok).toBe(ok)
   expect(subject.call('next', []).ok).toBe(true)
 })

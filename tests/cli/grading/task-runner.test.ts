@@ -4,7 +4,7 @@ import { buildDirOf } from '../../../cli/shared/build-cache.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
 import { TaskRunner, type RequestResult, type TimeBudget } from '../../../cli/grading/task-runner.ts'
 import { programSources } from '../../../cli/grading/programs/programs.ts'
-import type { LabScript } from '../../../compiler/labs/bundle.ts'
+import type { LabScript } from '../../../compiler/labs/lab-script.ts'
 import { gossip } from '../support/class.ts'
 import { onFakeMachine, programs, type Machine } from '../support/fake-machine.ts'
 

@@ -1,8 +1,8 @@
 import { LocalSubject, stateLimits, type StateValue, type Subject } from '@peerlab/engine/judging'
 import { describe, expect, test } from 'vitest'
-import { compile } from '../../../ui/labs/code/compile.ts'
-import { loadCode } from '../../../ui/labs/code/load-code.ts'
+import { loadScript } from '../../../ui/player/load-script.ts'
 import { isolatedSource } from '../../cli/grading/isolated.ts'
+import { compileLab } from '../../support/compile-lab.ts'
 
 const source = `
 import { sha256 } from '@peerlab/engine/lab'
@@ -51,9 +51,9 @@ export class Node {
   }
 }`
 
-function inBrowser(text: string): Subject {
-  const { scripts } = compile({ 'lab.ts': text })
-  return new LocalSubject(loadCode({ lab: '', class: 'Node', scripts, source: text }))
+async function inBrowser(text: string): Promise<Subject> {
+  const { run } = loadScript((await compileLab({ 'lab.ts': text })).code)
+  return new LocalSubject(run())
 }
 
 function simplify(value: StateValue): unknown {

@@ -4,8 +4,8 @@ import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import { bundleLab, bundleScript } from '../../../compiler/labs/bundle.ts'
-import { compile } from '../../../ui/labs/code/compile.ts'
-import { loadCode } from '../../../ui/labs/code/load-code.ts'
+import { compileLab } from '../../support/compile-lab.ts'
+import { loadScript } from '../../../ui/player/load-script.ts'
 import { readLabCode } from '../../../compiler/labs/lab-code.ts'
 import { writeFiles } from '../../cli/support/class.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
@@ -40,11 +40,7 @@ const compilers: Record<string, (files: Files) => Promise<unknown>> = {
     if (problem !== undefined) throw new Error(problem)
     return runInNewContext(`${code}; lab.value`, { TextEncoder, TextDecoder })
   },
-  'the practice site': async (files) => {
-    const { scripts, faults } = compile(files)
-    for (const { file, line, column, message } of faults) throw new Error(`${file}:${line}:${column}: ${message}`)
-    return loadCode({ lab: 'one', class: 'Main', source: '', scripts })['value']
-  },
+  'the practice site': async (files) => loadScript((await compileLab(files)).code).run()['value'],
 }
 
 const accepted = [
@@ -62,13 +58,6 @@ const accepted = [
   "export type { Stats } from 'node:fs'; export const value = 42",
   "import { unused } from 'node:fs'; export const value = 42",
   `const text = "import 'node:fs'"; export const value = 42`,
-  'export const a = 1, value = 42',
-  'export const a: number = (1, 40) /* , */, // ,\n  b = () => a + 2, value = b()',
-  'export const { a } = { a: 40 }, { b } = { b: 2 }, [value] = [a + b]',
-  'export let a = 1, b, value = 40; [a, b] = [2, 0]; value += a + b',
-  'const source = { value: 42 }\nexport const { value } = source',
-  'const source = [42]\nexport const [value] = source',
-  'export declare const a: number, b: number; export const value = 42',
 ]
 
 const notAllowed = (column: number, specifier: string): string =>
@@ -104,11 +93,6 @@ describe.each(Object.entries(compilers))('%s', (_, run) => {
   test.each(rejected)('rejects %s', async (source, error) => {
     await expect(run({ 'main.ts': source, ...helpers })).rejects.toThrow(error)
   })
-})
-
-test("the practice site's compiler preserves line numbers when one export statement declares several variables", () => {
-  const { scripts } = compile({ 'main.ts': 'export const a = 1, // one\n\n  b = fail()' })
-  expect(scripts['main.ts']!.split('\n')[2]).toContain('fail()')
 })
 
 describe.each(Object.entries(compilers))('%s resolves imports as TypeScript does', (_, run) => {

@@ -2,14 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import { ValueFormatter } from '../../../recording/debugger/format-value.ts'
 import { Tracer } from '../../../recording/debugger/tracer.ts'
-import { compile } from '../../../ui/labs/code/compile.ts'
-import { loadForPlayer } from '../../../ui/labs/code/load-code.ts'
+import { compileLab } from '../../support/compile-lab.ts'
 import { loadLab } from '../../../ui/player/lab-files.ts'
 import { writeFiles } from '../../cli/support/class.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
 async function onPracticeSite(source: string, tracer?: Tracer) {
-  return loadForPlayer({ ...compile({ 'lab.ts': source }), lab: '', class: 'Node', source }, tracer)
+  return loadLab(await compileLab({ 'lab.ts': source }), {}, tracer)
 }
 
 async function onSlide(source: string, tracer?: Tracer) {

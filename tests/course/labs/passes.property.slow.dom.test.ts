@@ -57,12 +57,12 @@ function gradeOnDisk({ folder }) {
 }
 
 class Compiler {
-  compile = async (files) => ({ scripts: files, faults: [] })
+  compile = async (files) => ({ scripts: { files }, faults: [] })
   dispose() {}
 }
 
 function gradeInWorker({ code, tasks: checked }, signal, { onVerdict }) {
-  pendingVerdicts = checked.map((task) => () => signal.aborted || onVerdict(verdictOf(task, code.scripts)))
+  pendingVerdicts = checked.map((task) => () => signal.aborted || onVerdict(verdictOf(task, code.files)))
   return new Promise((resolve) => pendingVerdicts.push(() => resolve({ kind: 'done' })))
 }
 

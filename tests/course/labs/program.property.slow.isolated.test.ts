@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { bundleLab } from '../../../compiler/labs/bundle.ts'
 import { findProgram } from '../../../course/labs/program.ts'
-import { compile } from '../../../ui/labs/code/compile.ts'
+import { compileFiles } from '../../support/compile-lab.ts'
 import { writeFiles } from '../../cli/support/class.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
@@ -101,10 +101,9 @@ test('finds every file that the bundler reads, and the page rejects only what th
         bundlerReads.filter((path) => !(path in found)),
         'files that only the bundler found',
       ).toEqual([])
-      const { faults, missing = [] } = compile(files)
-      const isComputed = Object.values(found).some((text) => text.includes('// computed'))
+      const { faults, missing = [] } = await compileFiles(files)
       if (problem === '') expect(missing, 'files that only the page misses').toEqual([])
-      if (problem === '' && !isComputed) expect(faults, 'errors that only the page reports').toEqual([])
+      if (problem === '') expect(faults, 'errors that only the page reports').toEqual([])
     }),
     cases(300),
   )

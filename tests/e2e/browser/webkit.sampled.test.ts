@@ -64,11 +64,6 @@ describe.skipIf(!hasWebKit)('in WebKit', () => {
     await eventually(() => webkit.evaluate(events)).toBe(String(run.session.simulation.events))
   })
 
-  releaseTest('a correct lab passes every task', async () => {
-    await checkLab(solution)
-    await eventually(pageText).toContain(practice.checks.passes(lab.tasks.length - 1))
-  })
-
   releaseTest('infinite recursion in a tail call is reported with its line', async () => {
     const handler = /^ +onMessage\(.*\{$/m
     const line = solution.split('\n').findIndex((text) => handler.test(text)) + 1

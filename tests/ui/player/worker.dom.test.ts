@@ -3,6 +3,7 @@
  */
 import { expect, test, vi } from 'vitest'
 import type { LoadedLab } from '../../../recording/loaded-lab.ts'
+import type { GradingHost } from '../../../ui/labs/code/grade-code.ts'
 import type { WorkerRequest } from '../../../ui/labs/code/messages.ts'
 import { mockModules } from '../support/mock-modules.ts'
 
@@ -29,22 +30,26 @@ function mockSandbox() {
 async function startSlideWorker(isSandboxed: boolean) {
   const box = mockSandbox()
   mockModules({
-    '/ui/sandbox/hide-crypto.ts': {},
+    '/ui/sandbox/hide-builtins.ts': {},
     '/ui/sandbox/inside.ts': { insideSandbox: box.insideSandbox, isSandboxed },
-    '/compiler/labs/restrict-globals.ts': { restrictGlobals: box.restrictGlobals },
+    '/compiler/runtime/restrict-globals.ts': { restrictGlobals: box.restrictGlobals },
     '/ui/player/serve-runs.ts': { serveRuns: box.serveRuns },
   })
   await import('../../../ui/player/worker.ts')
   return box
 }
 
-async function startPracticeWorker(judge: (order: WorkerRequest, report: Channel['send']) => Promise<void>) {
+async function startPracticeWorker(judge: (order: WorkerRequest, host: GradingHost) => Promise<void>) {
   const box = mockSandbox()
   mockModules({
-    '/ui/sandbox/hide-crypto.ts': {},
+    '/ui/sandbox/hide-builtins.ts': {},
     '/ui/sandbox/inside.ts': { insideSandbox: box.insideSandbox },
-    '/compiler/labs/restrict-globals.ts': { restrictGlobals: box.restrictGlobals },
+    '/compiler/runtime/restrict-globals.ts': { restrictGlobals: box.restrictGlobals },
     '/ui/player/serve-runs.ts': { serveRuns: box.serveRuns },
+    '/ui/labs/code/polyfills.ts': {},
+    '/compiler/runtime/call-meter.ts': { prepareRealm() {} },
+    '/ui/labs/code/node-globals.ts': { allowRedefinition() {} },
+    '/ui/labs/code/start-runtime.ts': { startRuntime() {} },
     '/ui/labs/code/grade-code.ts': { gradeCode: judge },
   })
   await import('../../../ui/labs/code/worker.ts')
@@ -78,10 +83,10 @@ test('a sandboxed slide worker runs the given lab code, and prints only the firs
   expect(await callLab('seven')).toEqual({ ok: true, value: 7 })
 })
 
-const code = { lab: '00-hello', class: 'A', source: '', scripts: { 'a.ts': 'exports.seven = () => 7' } }
+const code = { lab: '00-hello', className: 'A', source: '', code: 'var lab = { seven: () => 7 }', files: {} }
 
 test("a practice worker runs the editor's code for a demo without grading it", async () => {
-  const { begin, print, callLab, sent } = await startPracticeWorker(async (_, report) => report({ kind: 'done' }))
+  const { begin, print, callLab, sent } = await startPracticeWorker(async (_, { send }) => send({ kind: 'done' }))
   await begin({ kind: 'runs', code })
   print('hello')
   expect(await callLab('seven')).toEqual({ ok: true, value: 7 })
@@ -89,26 +94,14 @@ test("a practice worker runs the editor's code for a demo without grading it", a
 })
 
 test('a grading worker forwards the first 4,000 characters of output, and reports its own errors', async () => {
-  const { begin, print, sent } = await startPracticeWorker(async ({ kind }, report) => {
-    report({ kind: 'begin', task: kind })
+  const { begin, sent } = await startPracticeWorker(async (_, { show }) => {
+    for (const text of ['a'.repeat(3996), 'bcdef', 'g']) show(text)
     throw new RangeError('no contract')
   })
   await begin({ kind: 'judge', code })
-  expect(sent.splice(0)).toEqual([
+  expect(sent).toEqual([
     { kind: 'alive' },
-    { kind: 'begin', task: 'judge' },
+    ...['a'.repeat(3996), 'bcd'].map((text) => ({ kind: 'printed', text })),
     { kind: 'broken', message: 'RangeError: no contract' },
   ])
-  for (const text of ['a'.repeat(3996), 'bcdef', 'g']) print(text)
-  expect(sent).toEqual(['a'.repeat(3996), 'bcd'].map((text) => ({ kind: 'printed', text })))
-})
-
-test('the compile worker responds with a script for each file', async () => {
-  const sent: unknown[] = []
-  vi.stubGlobal('onmessage', null)
-  vi.stubGlobal('postMessage', (message: object) => sent.push(message))
-  await import('../../../ui/labs/code/compile-worker.ts')
-  send({ 'a.ts': 'let a: number' })
-  const scripts = { 'a.ts': expect.stringMatching(/let a$/) }
-  expect(sent).toEqual(['started', { scripts, debugScripts: scripts, faults: [] }])
 })

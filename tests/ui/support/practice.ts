@@ -1,6 +1,7 @@
+import { parse } from '@babel/parser'
 import type { VueWrapper } from '@vue/test-utils'
 import { vi } from 'vitest'
-import { compile } from '../../../ui/labs/code/compile.ts'
+import { findProgram } from '../../../course/labs/program.ts'
 import type { Files } from '../../../ui/labs/code/labs.ts'
 import type { WorkerRequest } from '../../../ui/labs/code/messages.ts'
 import { mockModules } from './mock-modules.ts'
@@ -34,21 +35,40 @@ const labOf = (id: string) => ({
 
 export const labs = [labOf('alpha'), labOf('beta')]
 
-export class InlineCompiler extends FakeWorker {
-  override postMessage(files: Files): void {
-    queueMicrotask(() => this.onmessage!({ data: compile(files) }))
+/** Only checks syntax and imports, because the real compiler is asynchronous, and these tests stop the clock. */
+function fakeCompile(files: Files) {
+  const [file, text] = Object.entries(files)[0]
+  try {
+    parse(text, { sourceType: 'module', plugins: ['typescript'] })
+    const missing = findProgram(file, (path) => files[path]).unresolved.map(({ specifier }) => specifier)
+    return { scripts: { files }, faults: [], missing }
+  } catch ({ message, loc, pos }) {
+    return { faults: [{ file, line: loc.line, column: loc.column + 1, at: pos, message: message.split(' (')[0] }] }
   }
+}
+
+export class InlineCompiler extends FakeWorker {
+  override postMessage({ files }): void {
+    queueMicrotask(() => this.onmessage!({ data: fakeCompile(files) }))
+  }
+}
+
+export function mockCompiler(Worker = InlineCompiler): void {
+  mockModules({
+    '/ui/labs/code/load-esbuild.ts': { loadEsbuild: async () => undefined },
+    '/ui/labs/code/compile-worker.ts?worker&inline': { default: Worker },
+  })
 }
 
 /** Mocks the labs, the workers, and the player. Returns the list that collects the grading workers. */
 export function mockPracticeSite(): (FakeWorker & { readonly order: WorkerRequest })[] {
   stopTime()
+  mockCompiler()
   const graders: (FakeWorker & { readonly order: WorkerRequest })[] = []
   mockModules({
     '/ui/labs/code/labs.ts': { labs },
     '/slides/lab-pictures.ts': { pictureOf: () => ({ seed: 1, caption: () => '', columns: [] }) },
     'virtual:host-api': { default: { host: '<h2>The host</h2>', entries: {}, uses: {} } },
-    '/ui/labs/code/compile-worker.ts?worker&inline': { default: InlineCompiler },
     '/apps/practice/run-place.ts': {
       workerFor: (order: WorkerRequest) =>
         order.kind === 'pictures'

@@ -1,41 +1,48 @@
-import { basename } from 'node:path'
-import { compileFunction } from 'node:vm'
 import {
   judgeTask,
   LocalSubject,
+  mapEffectStacks,
   publicDraw,
   TaskRecorder,
+  type CallReply,
   type Finding,
+  type Reply,
   type SourceFiles,
+  type Subject,
 } from '@peerlab/engine/judging'
+import { build } from 'esbuild'
 import { contractOf } from '../../../cli/grading/lab/contract-of.ts'
+import { formatFrames } from '../../../compiler/runtime/source-positions.ts'
 import { compile } from '../../../ui/labs/code/compile.ts'
-import { libraries } from '../../../ui/labs/code/libraries.ts'
+import { loadScript, type LoadedScript } from '../../../ui/player/load-script.ts'
 
-type Exports = Record<string, unknown>
-
-/** Checks one task as the practice site does. There's no sandbox or time limit, so only pass our own code. */
+/** Checks one task in this process. There's no sandbox or time limit, so only pass our own code. */
 export async function findFailure(lab: string, taskId: string, sources: SourceFiles): Promise<Finding | undefined> {
-  const { scripts, faults } = compile(sources)
-  if (faults.length > 0) throw new SyntaxError(faults[0]!.message)
+  const { scripts, faults } = await compile(sources, build, import.meta.dirname)
+  if (scripts === undefined) throw new SyntaxError(faults[0]!.message)
+  const script = loadScript(scripts.code, scripts.map)
   const task = (await contractOf(lab)).tasks(publicDraw).find(({ id }) => id === taskId)!
-  const recorder = new TaskRecorder(async () => new LocalSubject(evaluate(scripts)), console.log)
+  const recorder = new TaskRecorder(async () => createSubject(script), console.log)
   const verdict = await judgeTask(task, recorder.subject)
   if (verdict.status === 'passed') return undefined
-  const { diagram } = await recorder.annotate(verdict.finding, scripts)
+  const { diagram } = await recorder.annotate(verdict.finding, sources)
   return { ...verdict.finding, diagram: diagram! }
 }
 
-function evaluate(scripts: SourceFiles): Exports {
-  const loaded = new Map<string, Exports>()
-  const require = (specifier: string): object =>
-    libraries.get(specifier) ?? loaded.get(basename(specifier)) ?? load(basename(specifier))
-  const load = (filename: string): Exports => {
-    const exports = {}
-    loaded.set(filename, exports)
-    const run = compileFunction(scripts[filename]!, ['exports', 'require'], { filename })
-    run.call(undefined, exports, require)
-    return exports
+function createSubject({ run, locator }: LoadedScript): Subject {
+  const subject = new LocalSubject(run())
+  const mapStack = (stack = ''): string => formatFrames(locator.findFrames(stack))
+  const mapError = <R extends Reply | CallReply>(reply: R): R =>
+    reply.ok ? reply : { ...reply, error: { ...reply.error, stack: mapStack(reply.error.stack) } }
+  return {
+    remove: (node) => subject.remove(node),
+    inspect: (node) => subject.inspect(node),
+    measure: (node) => subject.measure(node),
+    create: (setup) => mapError(subject.create(setup)),
+    call: (name, args) => mapError(subject.call(name, args)),
+    deliver(node, event) {
+      const reply = mapError(subject.deliver(node, event))
+      return event.withStacks ? mapEffectStacks(reply, mapStack) : reply
+    },
   }
-  return load(Object.keys(scripts)[0]!)
 }

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- practice` measures how long the practice site takes to check each reference solution, from the
- * keypress to the last result. Run it on an idle machine.
+ * keypress to the last result: once while the page is still starting, and once after a later edit. Run it on an idle machine.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,10 +16,14 @@ import { serveStatic } from '../../../tests/support/static-server.ts'
 const { url, server } = await serveStatic(await builtPractice(createContext([])), '/')
 const browser = await launchBrowser()
 try {
-  for (const lab of readManifests()) {
+  // The other labs open on a form or a dashboard instead of the editor.
+  for (const lab of readManifests().filter(({ id }) => !/^1[56]/.test(id))) {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
     await page.goto(`${url}#${lab.id}/${lab.tasks.at(-1)!.id}`)
-    console.log(`${lab.id.padEnd(14)} ${(await timeCheckSeconds(page, lab)).toFixed(2)} s`)
+    const first = await timeCheckSeconds(page, lab, '')
+    await page.waitForTimeout(3000)
+    const later = await timeCheckSeconds(page, lab, '\n')
+    console.log(`${lab.id.padEnd(24)} first ${first.toFixed(2)} s, later ${later.toFixed(2)} s`)
     await page.close()
   }
 } finally {
@@ -27,12 +31,12 @@ try {
   server.close()
 }
 
-async function timeCheckSeconds(page: Page, { id, files, tasks }: Manifest): Promise<number> {
+async function timeCheckSeconds(page: Page, { id, files, tasks }: Manifest, suffix: string): Promise<number> {
   const editor = page.locator('.cm-content')
   // CodeMirror renders only the lines near the cursor, so fill() alone would leave the other lines in place.
   await editor.press('ControlOrMeta+A')
   await editor.press('Delete')
-  await editor.fill(readFileSync(join(foldersOf(id).solution, files[0]!), 'utf8'))
+  await editor.fill(readFileSync(join(foldersOf(id).solution, files[0]!), 'utf8') + suffix)
   await page.waitForTimeout(1000)
   const start = performance.now()
   await editor.press('Control+Enter')

@@ -6,7 +6,7 @@ import type { Files } from './labs.ts'
 import type { LabCode } from './messages.ts'
 
 export const sandboxes = new Sandboxes(() =>
-  requireLoaded(import('./player-worker.ts?script').then((script) => script.default())),
+  requireLoaded(import('../../player/worker.ts?script').then((script) => script.default())),
 )
 
 /** Throws the first compile error. */
@@ -15,13 +15,14 @@ export async function compileForPlayer(
   files: Files,
 ): Promise<LabCode> {
   const { Compiler } = await requireLoaded(import('./compiler.ts'))
+  const name = lab.files[0]!
   const compiler = new Compiler()
   try {
-    const { scripts, debugScripts, faults } = (await compiler.compile(files))!
+    const { scripts, faults } = (await compiler.compile(files))!
     const [fault] = faults
     if (fault?.line === 0) throw new Error(fault.message)
     if (fault !== undefined) throw new Error(`${fault.file}, line ${fault.line}: ${fault.message}`)
-    return { lab: lab.id, scripts, debugScripts, class: lab.exports[0]!, source: files[lab.files[0]!]! }
+    return { ...scripts!, lab: lab.id, name, className: lab.exports[0]!, source: files[name]! }
   } finally {
     compiler.dispose()
   }

@@ -1,6 +1,8 @@
+import type { CompileRequest } from './compile-worker.ts'
 import CompileWorker from './compile-worker.ts?worker&inline'
 import type { Compiled } from './compile.ts'
 import type { Files } from './labs.ts'
+import { loadEsbuild } from './load-esbuild.ts'
 import { strings } from '../strings.ts'
 
 /**
@@ -41,7 +43,7 @@ export class Compiler {
     const result = await this.#compileInWorker(files)
     if (typeof result !== 'string') return result
     const fault = { file: Object.keys(files)[0]!, line: 0, column: 0, at: 0, message: strings.checks[result] }
-    return { scripts: {}, faults: [fault], isInterrupted: true }
+    return { faults: [fault], isInterrupted: true }
   }
 
   async #compileInWorker(files: Files): Promise<Compiled | Interruption> {
@@ -61,7 +63,10 @@ export class Compiler {
         startTimeout(0)
       }
       worker.onerror = () => resolve('workerFailed')
-      worker.postMessage(files)
+      loadEsbuild().then(
+        (wasmModule) => worker.postMessage({ files, wasmModule } satisfies CompileRequest),
+        () => resolve('workerFailed'),
+      )
     })
     clearTimeout(timer)
     if (typeof result === 'string') this.#terminateWorker()

@@ -1,161 +1,137 @@
 import { sha256 } from '@peerlab/engine'
 import {
-  explainMissingGlobal,
   judgeTask,
-  LocalSubject,
-  mapEffectStacks,
   publicDraw,
+  SubjectGone,
   TaskRecorder,
-  type CallReply,
-  type ConsoleBudget,
+  type Contract,
   type ContractTask,
-  type NodeEvent,
-  type NodeState,
-  type Reply,
   type SearchProgress,
-  type StateSize,
-  type Subject,
+  type SubjectFactory,
   type Verdict,
 } from '@peerlab/engine/judging'
+import { EndlessLoop, formatErrorLocation } from '../../../compiler/runtime/endless-loop.ts'
+import { TaskUsage } from '../../../compiler/runtime/task-usage.ts'
 import { settlePredictions } from '../../../course/labs/guesses.ts'
 import { writeQuiz } from '../../../course/labs/quiz.ts'
 import { previewDesign } from '../../../labs/15-design/contract/grade-design.ts'
-import { contractOf } from './lab-checks.ts'
+import { strings } from '../strings.ts'
 import { labPredictions } from './lab-predictions.ts'
-import { loadCode, extractStudentFrames } from './load-code.ts'
-import { LoopWatch } from './loop-watch.ts'
-import type { LabCode, WorkerMessage, GradingRequest } from './messages.ts'
+import type { GradingRequest, LabCode, WorkerMessage } from './messages.ts'
+import { WorkerSubject, type LabRuntime } from './worker-subject.ts'
 
-const heartbeatIntervalMs = 200
-
-/** Unlike the CLI's sandbox, the worker loads the code once per run rather than once per node. */
-const nodesShareRealm = true
-
-/** Connects the student's `console` to the checks. */
-export interface ConsoleRoute {
-  /** Receives output that's ready to display. */
+export interface GradingHost {
+  readonly contract: Contract
+  readonly runtime: LabRuntime
+  readonly send: (message: WorkerMessage) => void
+  /** Receives console output that's ready to display. */
   readonly show: (text: string) => void
-  readonly budget?: ConsoleBudget
-  /** While a task runs, console output has to go through the task's recorder before it's displayed. */
-  recorder?: TaskRecorder
 }
 
-/**
- * Runs a lab's checks or answers another request, and reports progress through `send`. Resolves after the last message.
- */
-export async function gradeCode(
-  order: GradingRequest,
-  send: (message: WorkerMessage) => void,
-  now: () => number,
-  route: ConsoleRoute = { show: () => undefined },
-): Promise<void> {
-  const { code } = order
-  let lastHeartbeatAt = now()
-  const loops = new LoopWatch(now, (loop) => send({ kind: 'looping', loop }))
-  const heartbeat = (): void => {
-    loops.onReturn()
-    route.budget?.beginCall()
-    if (now() - lastHeartbeatAt < heartbeatIntervalMs) return
-    lastHeartbeatAt = now()
-    send({ kind: 'alive' })
-  }
-  const subject = async (): Promise<Subject> => {
-    route.budget?.beginRun()
-    return new MonitoredSubject(code, heartbeat, loops)
-  }
+/** Runs a lab's checks or answers another request, and reports progress through `send`. Resolves after the last message. */
+export async function gradeCode(order: GradingRequest, host: GradingHost): Promise<void> {
+  const session = new GradingSession(order.code, host)
   try {
-    loadCode(code, undefined, loops)
+    host.send(await session.answer(order))
   } catch (error) {
-    const [topFrame = ''] = extractStudentFrames(error instanceof Error ? String(error.stack) : '', code).split('\n')
-    return send({
-      kind: 'broken',
-      message: `Your file threw an error while loading: ${explainMissingGlobal(String(error))}${topFrame.replace('   ', '')}`,
-    })
+    host.send(session.describeError(error))
   }
-  const contract = contractOf(code.lab)
-  const { fuzzer } = contract
-  if (order.kind === 'has-search') return send({ kind: 'has-search', hasSearch: fuzzer !== undefined })
-  if (order.kind === 'questions') {
-    return send({ kind: 'questions', questions: await writeQuiz(contract, subject, seedOf(code)) })
-  }
-  if (order.kind === 'predictions') {
-    const outcomes = await settlePredictions(labPredictions(code.lab), code.class, subject)
-    return send({ kind: 'predictions', outcomes })
-  }
-  if (order.kind === 'design') return send({ kind: 'design', ...previewDesign(order.tasks![0]!, await subject()) })
-  const judge = async (task: ContractTask, stage?: 'short' | 'soak'): Promise<Verdict> => {
-    send({ kind: 'begin', task: task.id })
-    const recorder = new TaskRecorder(subject, route.show)
-    route.recorder = recorder
-    const verdict = await judgeTask(task, recorder.subject, stage)
-    if (verdict.status === 'passed') return verdict
-    const finding = await recorder.noteSharedState(verdict.finding, nodesShareRealm)
-    return { ...verdict, finding: await recorder.annotate(finding, code.scripts) }
-  }
-  if (order.kind === 'search') {
-    const onProgress = (progress: SearchProgress): void => send({ kind: 'progress', progress })
-    const verdict = await judge({
-      id: 'search',
-      check: (recorded) => fuzzer!(recorded, order.seed ?? 1, { onProgress }),
-    })
-    send({ kind: 'verdict', verdict })
-    return send({ kind: 'done' })
-  }
-  // All soak tests run last, so that an earlier task's don't delay the current task's failure.
-  const awaitingSoak = new Map<ContractTask, Verdict>()
-  for (const task of contract.tasks(publicDraw).filter(({ id }) => order.tasks?.includes(id) ?? true)) {
-    const verdict = await judge(task, task.hasSoak ? 'short' : undefined)
-    if (task.hasSoak && verdict.status === 'passed') awaitingSoak.set(task, verdict)
-    else send({ kind: 'verdict', verdict })
-  }
-  for (const [task, passed] of awaitingSoak) {
-    const verdict = await judge(task, 'soak')
-    send({ kind: 'verdict', verdict: verdict.status === 'passed' ? passed : verdict })
-  }
-  send({ kind: 'done' })
 }
 
-/** Sends a heartbeat whenever the student's code returns, and trims stack traces to the student's own frames. */
-class MonitoredSubject implements Required<Omit<Subject, 'onNodeStart'>> {
+class GradingSession {
   readonly #code: LabCode
-  readonly #inner: LocalSubject
-  readonly #heartbeat: () => void
+  readonly #host: GradingHost
+  readonly #subject: SubjectFactory = async (options) => this.#createSubject(options?.together)
+  /** What the current task has used. Any other run, such as one that explains a failure, has limits of its own. */
+  #usage: TaskUsage | undefined
+  /** While a task runs, console output has to go through its recorder. */
+  #recorder: TaskRecorder | undefined
 
-  constructor(code: LabCode, heartbeat: () => void, loops: LoopWatch) {
+  constructor(code: LabCode, host: GradingHost) {
     this.#code = code
-    this.#inner = new LocalSubject(loadCode(code, undefined, loops))
-    this.#heartbeat = heartbeat
+    this.#host = host
   }
 
-  create(...args: Parameters<Subject['create']>): Reply {
-    return this.#onReply(this.#inner.create(...args))
+  /** Resolves to the last message. */
+  async answer({ kind, tasks, seed = 1 }: GradingRequest): Promise<WorkerMessage> {
+    const { contract, send } = this.#host
+    const subject = this.#subject
+    const loaded = this.#createSubject().load()
+    if (!loaded.ok)
+      return {
+        kind: 'unloadable',
+        message: strings.checks.unloadable(
+          `${loaded.error.name}: ${loaded.error.message}${formatErrorLocation(loaded.error)}`,
+        ),
+      }
+    switch (kind) {
+      case 'has-search':
+        return { kind, hasSearch: contract.fuzzer !== undefined }
+      case 'questions':
+        return { kind, questions: await writeQuiz(contract, subject, seedOf(this.#code)) }
+      case 'predictions':
+        return { kind, outcomes: await settlePredictions(labPredictions(contract.lab), this.#code.className, subject) }
+      case 'design':
+        return { kind, ...previewDesign(tasks![0]!, await subject()) }
+      case 'search': {
+        const onProgress = (progress: SearchProgress): void => send({ kind: 'progress', progress })
+        const check: ContractTask['check'] = (recorded) => contract.fuzzer!(recorded, seed, { onProgress })
+        send({ kind: 'verdict', verdict: await this.#judge({ id: 'search', check }) })
+        return { kind: 'done' }
+      }
+      case 'judge': {
+        const selected = contract.tasks(publicDraw).filter(({ id }) => tasks?.includes(id) ?? true)
+        await this.#judgeAll(selected)
+        return { kind: 'done' }
+      }
+    }
   }
 
-  deliver(node: number, event: NodeEvent): Reply {
-    const reply = this.#onReply(this.#inner.deliver(node, event))
-    return event.withStacks ? mapEffectStacks(reply, (stack) => extractStudentFrames(stack, this.#code)) : reply
+  describeError(error: unknown): WorkerMessage {
+    if (error instanceof EndlessLoop)
+      return { kind: 'stopped', message: strings.checks.endless(error.place!, error.message), loop: error.position }
+    if (error instanceof SubjectGone) return { kind: 'stopped', message: strings.checks.overLimit(error.message) }
+    // The grader also fails a task whose checks throw on the code's output.
+    if (this.#recorder !== undefined) return { kind: 'stopped', message: strings.checks.unreadable(String(error)) }
+    return { kind: 'broken', message: String(error) }
   }
 
-  call(...args: Parameters<Subject['call']>): CallReply {
-    return this.#onReply(this.#inner.call(...args))
+  /** All soak tests run last, so that an earlier task's don't delay the current task's failure. */
+  async #judgeAll(tasks: readonly ContractTask[]): Promise<void> {
+    const { send } = this.#host
+    const awaitingSoak: { task: ContractTask; passed: Verdict; usage: TaskUsage }[] = []
+    for (const task of tasks) {
+      const usage = new TaskUsage()
+      this.#usage = usage
+      const verdict = await this.#judge(task, task.hasSoak ? 'short' : undefined)
+      if (task.hasSoak && verdict.status === 'passed') awaitingSoak.push({ task, passed: verdict, usage })
+      else send({ kind: 'verdict', verdict })
+    }
+    for (const { task, passed, usage } of awaitingSoak) {
+      this.#usage = usage
+      const verdict = await this.#judge(task, 'soak')
+      send({ kind: 'verdict', verdict: verdict.status === 'passed' ? passed : verdict })
+    }
   }
 
-  remove(node: number): void {
-    this.#inner.remove(node)
+  async #judge(task: ContractTask, stage?: 'short' | 'soak'): Promise<Verdict> {
+    this.#host.send({ kind: 'begin', task: task.id })
+    const recorder = new TaskRecorder(this.#subject, this.#host.show)
+    this.#recorder = recorder
+    const verdict = await judgeTask(task, recorder.subject, stage, () => this.#usage?.reset())
+    if (verdict.status === 'passed') return verdict
+    this.#usage = undefined
+    const finding = await recorder.noteSharedState(verdict.finding)
+    return { ...verdict, finding: await recorder.annotate(finding, this.#code.files) }
   }
 
-  inspect(node: number): NodeState | undefined {
-    return this.#inner.inspect(node)
-  }
-
-  measure(node: number): StateSize | undefined {
-    return this.#inner.measure(node)
-  }
-
-  #onReply<R extends Reply | CallReply>(reply: R): R {
-    this.#heartbeat()
-    if (reply.ok) return reply
-    return { ...reply, error: { ...reply.error, stack: extractStudentFrames(reply.error.stack ?? '', this.#code) } }
+  #createSubject(together = false): WorkerSubject {
+    const onPrint = (text: string): void => {
+      const line = text.replace(/\n$/, '')
+      if (this.#recorder === undefined) this.#host.show(line)
+      else this.#recorder.print(line)
+    }
+    return new WorkerSubject(this.#host.runtime, { together, usage: this.#usage ?? new TaskUsage(), onPrint })
   }
 }
 

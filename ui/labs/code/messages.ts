@@ -1,29 +1,33 @@
 /** The messages exchanged between the practice page and its workers. */
 import type { Measurement, Reply, SearchProgress, Verdict } from '@peerlab/engine/judging'
 import type { LabCode as BundledCode } from '../../../compiler/labs/lab-code.ts'
+import type { LabScript } from '../../../compiler/labs/lab-script.ts'
+import type { EndlessLoop } from '../../../compiler/runtime/endless-loop.ts'
 import type { PredictionValues } from '../../../course/labs/guesses.ts'
 import type { QuizQuestion } from '../../../course/labs/quiz.ts'
 import type { PictureData, PictureRequest } from '../../../recording/record-picture.ts'
 import type { Files } from './labs.ts'
-import type { LoopPosition } from './loop-watch.ts'
 
-/** A student's compiled code. */
-export interface LabCode {
+/** What the browser's compiler produces from a student's files. */
+export interface Scripts extends Required<
+  Pick<RunnableCode, 'code' | 'map' | 'debugCode' | 'debugMap' | 'isolatesNodes'>
+> {
+  /** The copy that the checks run, which counts its steps. */
+  readonly counted: LabScript
+  /** The sources, starting with the main file. */
+  readonly files: Files
+}
+
+/** The code in the editor. */
+export interface LabCode extends Scripts, Pick<RunnableCode, 'name' | 'className'> {
   readonly lab: string
-  /** The compiled files. The first one is the entry point. */
-  readonly scripts: Files
-  /** The debugger's copy of `scripts`. Without it, the debugger can't see inside callbacks. */
-  readonly debugScripts?: Files | undefined
-  /** The name of the exported class. */
-  readonly class: string
-  /** The entry point's original TypeScript source. */
   readonly source: string
   /** Identifies the files that were compiled, for code whose passes are recorded. */
   readonly digest?: string
 }
 
 /** The code in the editor, or the code that `peerlab lab watch` built from the files on disk. */
-export type RunnableCode = LabCode | BundledCode
+export type RunnableCode = BundledCode
 
 /** The first message that a worker receives. The player's requests follow 'runs', and orders follow 'pictures'. */
 export type WorkerRequest =
@@ -72,14 +76,16 @@ export type WorkerAnswer =
 export type WorkerMessage =
   /** A heartbeat, which shows that the student's code isn't stuck in an infinite loop. */
   | { readonly kind: 'alive' }
-  /** The student's code has been in this loop for a while, and hasn't returned yet. */
-  | { readonly kind: 'looping'; readonly loop: LoopPosition }
+  /** The code exceeded a limit, or made a check throw. That fails the current task, and ends the request. */
+  | { readonly kind: 'stopped'; readonly message: string; readonly loop?: EndlessLoop['position'] }
   /** The worker is about to grade this task. */
   | { readonly kind: 'begin'; readonly task: string }
   | { readonly kind: 'progress'; readonly progress: SearchProgress }
   | { readonly kind: 'verdict'; readonly verdict: Verdict }
   | { readonly kind: 'printed'; readonly text: string }
   | WorkerAnswer
-  /** Grading failed, either because the file threw while loading or because of an internal error. */
+  /** The code threw while loading, so it can't pass any task. */
+  | { readonly kind: 'unloadable'; readonly message: string }
+  /** An internal error, which says nothing about the code. */
   | { readonly kind: 'broken'; readonly message: string }
   | { readonly kind: 'done' }

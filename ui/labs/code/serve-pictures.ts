@@ -1,14 +1,18 @@
+import type { LoadedLab } from '../../../recording/loaded-lab.ts'
 import { recordPicture } from '../../../recording/record-picture.ts'
 import { buffersOf } from '../../../recording/recording.ts'
 import type { Channel } from '../../sandbox/inside.ts'
 import { strings } from '../strings.ts'
-import { extractStudentFrames, loadForPlayer } from './load-code.ts'
-import type { PictureMessage, PictureOrder } from './messages.ts'
+import type { PictureMessage, PictureOrder, RunnableCode } from './messages.ts'
 
 /** Records one picture per message. Each message brings its own code, so the simulator stays warm between edits. */
-export function servePictures({ listen, send }: Channel<PictureOrder, PictureMessage>): void {
+export function servePictures(
+  { listen, send }: Channel<PictureOrder, PictureMessage>,
+  load: (code: RunnableCode) => Promise<LoadedLab>,
+): void {
   const heartbeat = (): void => send({ kind: 'alive' })
   async function draw({ code, request }: PictureOrder): Promise<void> {
+    let lab: LoadedLab | undefined
     const describeError = ({
       name,
       message,
@@ -19,12 +23,13 @@ export function servePictures({ listen, send }: Channel<PictureOrder, PictureMes
       stack?: string
     }): string => {
       if (name === 'MissingExport') return message
-      const [, place] = /at (.+?:\d+)/.exec('scripts' in code ? extractStudentFrames(stack, code) : '') ?? []
-      return strings.picture.threw(String(message).slice(0, 160), place)
+      const [frame] = lab?.locator?.findFrames(stack) ?? []
+      return strings.picture.threw(String(message).slice(0, 160), frame && `${frame.file}:${frame.line}`)
     }
     heartbeat()
     try {
-      const { stoppedBy, ...data } = recordPicture(request, await loadForPlayer(code), heartbeat)
+      lab = await load(code)
+      const { stoppedBy, ...data } = recordPicture(request, lab, heartbeat)
       const problem =
         stoppedBy === 'event-limit' ? strings.picture.endless(request.maxEvents) : stoppedBy && describeError(stoppedBy)
       send({ kind: 'picture', data, problem }, buffersOf(data.recording))

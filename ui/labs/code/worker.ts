@@ -1,19 +1,23 @@
 /**
  * Runs a student's code for the player and the checks. It's a worker so that an infinite loop can't freeze the page.
  */
-import '../../sandbox/hide-crypto.ts'
-import { ConsoleBudget } from '@peerlab/engine/judging'
-import { restrictGlobals } from '../../../compiler/labs/restrict-globals.ts'
+import './polyfills.ts'
+import '../../sandbox/hide-builtins.ts'
+import { prepareRealm } from '../../../compiler/runtime/call-meter.ts'
+import { restrictGlobals } from '../../../compiler/runtime/restrict-globals.ts'
 import '../../../course/modules/module-scenarios.ts'
 import type { PlayerResponse, PlayerRequest } from '../../player/messages.ts'
 import { captureLog } from '../../../recording/debugger/replay.ts'
+import { loadLab } from '../../player/lab-files.ts'
 import { serveRuns } from '../../player/serve-runs.ts'
 import { insideSandbox, type Channel } from '../../sandbox/inside.ts'
-import { gradeCode, type ConsoleRoute } from './grade-code.ts'
-import { loadForPlayer } from './load-code.ts'
+import { gradeCode } from './grade-code.ts'
+import { contractOf } from './lab-checks.ts'
 import type { GradingRequest, NodeMessage, PictureMessage, WorkerMessage, WorkerRequest } from './messages.ts'
+import { allowRedefinition } from './node-globals.ts'
 import { serveNode } from './serve-node.ts'
 import { servePictures } from './serve-pictures.ts'
+import { startRuntime } from './start-runtime.ts'
 
 /** Console output beyond this limit is dropped. */
 const maxOutputChars = 4000
@@ -26,15 +30,16 @@ insideSandbox<WorkerRequest, never, PlayerResponse | WorkerMessage | NodeMessage
     if (request.kind === 'node') return serveNode(request.code, channel)
     if (request.kind !== 'runs' && request.kind !== 'pictures') return runChecks(request, channel)
     if (!isWasm(request)) restrictGlobals(captureLog)
-    if (request.kind === 'pictures') return servePictures(channel)
-    return serveRuns(channel, async (_, tracer) => loadForPlayer(request.code!, tracer))
+    const options = { onPrint: (text: string) => text.split('\n').forEach(captureLog) }
+    if (request.kind === 'pictures') return servePictures(channel, (code) => loadLab(code, options))
+    return serveRuns(channel, (_, tracer) => loadLab(request.code!, options, tracer))
   },
   // A WebAssembly module can't reach any globals, so we keep the ones that its host needs.
   (request) => (isWasm(request) ? ['WebAssembly', 'atob'] : []),
 )
 
 function isWasm({ code }: WorkerRequest): boolean {
-  return code !== undefined && !('scripts' in code) && code.module !== undefined
+  return code !== undefined && 'module' in code && code.module !== undefined
 }
 
 async function runChecks(request: GradingRequest, { send }: Channel<PlayerRequest, WorkerMessage>): Promise<void> {
@@ -43,11 +48,13 @@ async function runChecks(request: GradingRequest, { send }: Channel<PlayerReques
     if (remainingChars > 0) send({ kind: 'printed', text: text.slice(0, remainingChars) })
     remainingChars -= text.length + 1
   }
-  const route: ConsoleRoute = { show, budget: new ConsoleBudget() }
-  restrictGlobals((text) => (route.recorder === undefined ? show(text) : route.recorder.print(text)), route.budget)
   send({ kind: 'alive' })
   try {
-    await gradeCode(request, send, now, route)
+    allowRedefinition()
+    // Code that hides a patch from this test only misleads its own author.
+    prepareRealm(Object.values(request.code.files).some((text) => /prototype/i.test(text)))
+    const runtime = startRuntime(request.code.counted, now, () => send({ kind: 'alive' }))
+    await gradeCode(request, { contract: contractOf(request.code.lab), runtime, send, show })
   } catch (error) {
     send({ kind: 'broken', message: String(error) })
   }

@@ -73,7 +73,7 @@ test('fails the current task after 8 seconds without a heartbeat, even if the co
 })
 
 test.each([
-  ['the file throws', (worker: FakeWorker) => worker.say({ kind: 'broken', message: 'it throws' }), 'it throws'],
+  ['the file throws', (worker: FakeWorker) => worker.say({ kind: 'unloadable', message: 'it throws' }), 'it throws'],
   ['the worker crashes', (worker: FakeWorker) => worker.fail('no memory'), 'no memory'],
   ['the worker crashes without a message', (worker: FakeWorker) => worker.fail(''), strings.checks.workerFailed],
   ["the worker doesn't start within 30 seconds", () => pass(1), strings.checks.workerFailed],

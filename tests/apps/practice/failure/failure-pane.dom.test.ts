@@ -28,7 +28,7 @@ async function show(figure: object, state?: object, code?: object) {
   const { default: FailurePane } = await import('../../../../apps/practice/failure/FailurePane.vue')
   const diagram = { sentence: { should: '', but: '' }, figure, state, code }
   const pane = mount(FailurePane, {
-    props: { failure: { diagram, link: { spec: { lab: 'alpha' } }, code: {} } },
+    props: { failure: { diagram, link: { spec: { lab: 'alpha' } }, code: { name: 'a.ts' } } },
     global: { stubs: { StepView: true } },
   })
   await settle()
@@ -86,8 +86,19 @@ test('changes that are unrelated to the fault appear only once the student steps
   expect(pane.find('.changed-values').exists()).toBe(true)
 })
 
-test('an exception names the call that led to it', async () => {
-  const code = { kind: 'exception', method: '#send', line: 182, callers: [{ method: '#sendBack', line: 193 }] }
-  const pane = await show(measurement, undefined, code)
-  expect(pane.get('.marked').text()).toBe('#send, line 182, called by #sendBack (line 193)')
+test('an exception names its file, and the call that led to it', async () => {
+  const callers = [{ method: '#sendBack', line: 193 }]
+  const pane = await show(measurement, undefined, {
+    kind: 'exception',
+    file: 'a.ts',
+    method: '#send',
+    line: 182,
+    callers,
+  })
+  expect(pane.get('.marked').text()).toBe('a.ts, line 182, in #send, called by #sendBack (line 193)')
+})
+
+test("a mark in a helper is spelled out, because the editor can't show it", async () => {
+  const pane = await show(measurement, undefined, { file: 'lib/a.ts', line: 3, note: 'Sent here' })
+  expect(pane.get('.marked').text()).toBe('lib/a.ts, line 3: Sent here')
 })

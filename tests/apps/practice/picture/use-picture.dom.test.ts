@@ -1,7 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import { ref, shallowRef } from 'vue'
-import { compile } from '../../../../ui/labs/code/compile.ts'
 import { servePictures } from '../../../../ui/labs/code/serve-pictures.ts'
+import { loadLab } from '../../../../ui/player/lab-files.ts'
+import { compileFiles } from '../../../support/compile-lab.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
 import { mountComposable, pass, settle, stopTime } from '../../../ui/support/page.ts'
 import { FakeWorker } from '../../../ui/support/workers.ts'
@@ -14,7 +15,7 @@ class InlineWorker extends FakeWorker {
   override postMessage(order): void {
     const send = (data) => this.onmessage({ data })
     if (order.code.source.includes(hangs)) send({ kind: 'alive' })
-    else servePictures({ listen: (listener) => listener(order), send })
+    else servePictures({ listen: (listener) => listener(order), send }, loadLab)
   }
 }
 
@@ -38,9 +39,9 @@ async function open() {
       onMessage() {}
     }
     export const example = () => new Node().onCommand() ?? 0`
-    const { scripts, faults } = compile({ 'node.ts': source })
+    const { scripts, faults } = await compileFiles({ 'node.ts': source })
     compileProblem.value = faults.length > 0 ? 'syntax error' : undefined
-    if (faults.length === 0) code.value = { class: 'Node', source, scripts }
+    if (faults.length === 0) code.value = { ...scripts, className: 'Node', source }
     await settle()
   }
   await edit(sendsOnce)

@@ -4,7 +4,7 @@ import { ref, shallowRef } from 'vue'
 import { strings } from '../../../../apps/practice/strings.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
 import { attributesOf, click, settle, stylesOf, textsOf } from '../../../ui/support/page.ts'
-import { InlineCompiler } from '../../../ui/support/practice.ts'
+import { mockCompiler } from '../../../ui/support/practice.ts'
 import { stubComponents } from '../../../ui/support/stub.ts'
 
 const tasks = ['send', 'relay', 'tune'].map((id) => ({ id, title: id, tier: id === 'tune' ? 'stretch' : 'core' }))
@@ -29,12 +29,12 @@ async function open(
 ) {
   const picture = pictureOf(8)
   const builtIn = pictureOf(2)
+  mockCompiler()
   mockModules({
     '/ui/labs/code/labs.ts': { labs },
     '/apps/practice/picture/scene-of.ts': { postmortemOf: vi.fn() },
     '/apps/practice/picture/use-picture.ts': { usePicture: (_lab, { value }) => (value.builtIn ? builtIn : picture) },
     '/apps/practice/run-place.ts': {},
-    '/ui/labs/code/compile-worker.ts?worker&inline': { default: InlineCompiler },
     '/apps/practice/checks/use-worker-answer.ts': { useWorkerAnswer: () => ({ answer: ref(), problem: ref() }) },
     '/ui/labs/code/lab-predictions.ts': { labPredictions: () => predictions },
   })

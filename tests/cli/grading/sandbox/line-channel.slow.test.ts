@@ -38,7 +38,7 @@ test('the channel transfers a line of any length intact, and rejects extra data 
     fc.property(line, (text) => {
       expect(readLineFrom(`${text}\n`) === text).toBe(true)
       expect(readLineFrom(text)).toBeUndefined()
-      expect(readLineFrom(`${text}\n\n`)).toBe('ChannelViolation')
+      expect(readLineFrom(`${text}\n\n`)).toBe('SubjectGone')
       const output = openSync(file, 'w')
       expect(new LineChannel({ input: -1, output }).write(text)).toBe(true)
       closeSync(output)
@@ -70,7 +70,7 @@ test('writes the whole line even if each system call accepts only one byte', () 
 test('an empty line is read as an empty response rather than as the end of the stream', () => {
   expect(readLineFrom('\n')).toBe('')
   expect(readLineFrom('')).toBeUndefined()
-  expect(readLineFrom('\n\n')).toBe('ChannelViolation')
+  expect(readLineFrom('\n\n')).toBe('SubjectGone')
 })
 
 test.skipIf(!hasNamedPipes())('write() returns false once the reader has closed the pipe', () => {
@@ -92,7 +92,7 @@ test('throws on an invalid file descriptor instead of treating it as a closed pi
 
 test("the channel accepts a line of the maximum length and rejects a line that's one byte longer", () => {
   expect(readLineFrom(`${'x'.repeat(maxLineBytes - 1)}\n`)?.length).toBe(maxLineBytes - 1)
-  expect(readLineFrom(`${'x'.repeat(maxLineBytes)}\n`)?.slice(0, 20)).toBe('ChannelViolation')
+  expect(readLineFrom(`${'x'.repeat(maxLineBytes)}\n`)?.slice(0, 20)).toBe('SubjectGone')
 })
 
 /**

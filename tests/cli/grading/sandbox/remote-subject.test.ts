@@ -1,8 +1,9 @@
 /** Every possible sandbox response must result in a valid reply, a submission error, or SubjectGone. */
 import { maxDataSize, maxDepth, maxEffects, SubjectGone, type NodeSetup } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
-import { serialize } from '../../../../cli/grading/sandbox/serialize.ts'
-import { EndlessLoop, formatErrorLocation, RemoteSubject } from '../../../../cli/grading/sandbox/remote-subject.ts'
+import { serialize } from '../../../../compiler/runtime/serialize.ts'
+import { EndlessLoop, formatErrorLocation } from '../../../../compiler/runtime/endless-loop.ts'
+import { RemoteSubject } from '../../../../cli/grading/sandbox/remote-subject.ts'
 
 /** Creates a proxy for the student's code, backed by a fake sandbox that gives the same response to every request. */
 function respondingWith(response: string | undefined) {
@@ -22,7 +23,7 @@ function respondingWith(response: string | undefined) {
       mappings: 'AAAA;AACA',
     },
     onPrint: (text) => void printed.push(text),
-    onSteps: (count) => void steps.push(count),
+    usage: { addSteps: (count) => void steps.push(count), addResponse() {}, addOverwrite() {} },
   })
   const setup: NodeSetup = { class: 'A', node: 4, address: 4, neighbors: [], stream: [9], storage: [], options: {} }
   return { subject, asked: requests, printed, steps, create: () => subject.create(setup) }
@@ -79,7 +80,7 @@ test("truncates an error's name, message, and stack", () => {
   expect(errorOf({ name, message })).toStrictEqual({ name, message })
   expect(errorOf({ name: `${name}n`, message: `${message}m` })).toEqual({ name: `${name} …`, message: `${message} …` })
   expect(errorOf({ name: 7, message: 'a  \n  b\nc', stack: 7 })).toStrictEqual({ name: 'Error', message: 'a b c' })
-  const stack = `lab.js:1:1 lab.js:0:1 lab.js:10:10${' '.repeat(8000)}lab.js:1:1`
+  const stack = `lab.js:1:1 lab.js:0:1 lab.js:2:10${' '.repeat(8000)}lab.js:1:1`
   expect(errorOf({ stack })).toMatchObject({ stack: '    at a.ts:1:1\n    at a.ts:2:1' })
   expect(formatErrorLocation({ name, message, stack: 'x    at a.ts:1:1\n    at b.ts:1:1 x\n    at c.ts:12:34' })).toBe(
     ', at c.ts:12',

@@ -1,14 +1,6 @@
 import { parse, type AnyNode } from 'acorn'
-import { LabProblem } from '../../compiler/labs/lab-file.ts'
-import {
-  instrumentLoops,
-  isFunction,
-  walk,
-  withInsertions,
-  type Insertion,
-  type Shift,
-} from '../../compiler/syntax-tree.ts'
-import { stepCounterName } from './sandbox/step-name.ts'
+import { instrumentLoops, isFunction, walk, withInsertions, type Insertion, type Shift } from '../syntax-tree.ts'
+import { stepCounterName } from '../runtime/step-name.ts'
 
 /**
  * Instruments a script with a counter call at the start of every function, initializer, and loop iteration, so that the
@@ -19,7 +11,7 @@ import { stepCounterName } from './sandbox/step-name.ts'
  */
 export function countSteps(code: string, isExcluded?: (line: number) => boolean, shifts?: Shift[]): string {
   if (/ǂ|\\u01c2|\\u\{0*1c2\}/i.test(code))
-    throw new LabProblem(`the character ${stepCounterName} is reserved by the grader, so use a different name`)
+    throw new SyntaxError(`the character ${stepCounterName} is reserved by the grader, so use a different name`)
   const program = parse(code, { ecmaVersion: 'latest' })
   const inLoops = instrumentLoops(program, () => ({ perIteration: `${stepCounterName}();` }))
   // Expressions go first, because one that ends a statement has to close before the statement does.

@@ -1,6 +1,6 @@
 import { sha256 } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { hostBase64 } from '../../../../cli/grading/sandbox/host-base64.ts'
+import { hostCodecs } from '../../../../cli/grading/sandbox/host-codecs.ts'
 import { folderWith, isolated } from '../isolated.ts'
 
 test.each([
@@ -18,8 +18,10 @@ test('encodes and decodes an array without calling its getters', () => {
   const calledGetters: PropertyKey[] = []
   for (const key of ['length', 'byteLength', 'byteOffset', 'buffer', 'constructor', 'valueOf', 'set', Symbol.iterator])
     Object.defineProperty(bytes, key, { get: () => void calledGetters.push(key) })
-  hostBase64.decodeInto('AQID', bytes)
-  expect(hostBase64.encode(bytes)).toBe('AQID')
+  hostCodecs.decodeBase64('AQID', bytes)
+  expect(hostCodecs.encodeBase64(bytes)).toBe('AQID')
+  expect(hostCodecs.encodeText('abc', bytes)).toBe(3)
+  expect(hostCodecs.decodeText(bytes, 'utf-8', false, false, false)).toBe('abc')
   expect(calledGetters).toEqual([])
 })
 
@@ -27,6 +29,6 @@ test.each([
   ['a proxy', new Proxy(new Uint8Array(3), {})],
   ['a plain array', [1, 2, 3]],
 ])('rejects %s, which could run code from the realm', (_, value) => {
-  expect(() => hostBase64.encode(value as Uint8Array)).toThrow('bytes must be a Uint8Array')
-  expect(() => hostBase64.decodeInto('AQID', value as Uint8Array)).toThrow('bytes must be a Uint8Array')
+  expect(() => hostCodecs.encodeBase64(value as Uint8Array)).toThrow('bytes must be a Uint8Array')
+  expect(() => hostCodecs.decodeBase64('AQID', value as Uint8Array)).toThrow('bytes must be a Uint8Array')
 })

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util'
 import { isProxy } from 'node:util/types'
 import { expect, test, vi } from 'vitest'
-import { createWebGlobals } from '../../../compiler/labs/web-globals.ts'
+import { createWebGlobals } from '../../../compiler/runtime/web-globals.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
 const ours = createWebGlobals({ step: () => {}, isProxy })

@@ -7,8 +7,10 @@
  *
  * The code that decodes, copies, and compares a received message can't rely on the few properties that stay unlocked,
  * which rules out iterating over an array there. A test patches all of them and fails if that code notices.
+ *
+ * @param locksMethods Whether to lock the classes' prototypes too, which slows all code by up to a fifth.
  */
-export function lockBuiltins(): void {
+export function lockBuiltins(locksMethods = true): void {
   const TypedArray = Object.getPrototypeOf(Uint8Array) as Builtin
   lockProperties(TypedArray, fastPathKeys)
   lockProperties(TypedArray.prototype!, [...fastPathKeys, 'length'])
@@ -23,7 +25,7 @@ export function lockBuiltins(): void {
     lockProperties(builtin, [...fastPathKeys, ...assignableKeys])
     // A read-only inherited property also rejects assignment on instances, as in `this.name = 'TimeoutError'`.
     if (builtin.prototype === undefined || name === 'Object' || name.endsWith('Error')) continue
-    lockProperties(builtin.prototype, fastPathKeys)
+    if (locksMethods) lockProperties(builtin.prototype, fastPathKeys)
   }
 
   // Freezing these objects leaves V8's fast paths intact, whereas locking their properties one by one wouldn't.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { deserialize, serialize } from '../../../../cli/grading/sandbox/serialize.ts'
-import { cases, fc } from '../../../support/fast-check.ts'
+import { deserialize, serialize } from '../../../compiler/runtime/serialize.ts'
+import { cases, fc } from '../../support/fast-check.ts'
 
 test('round-trips any plain data through a single line of text', () => {
   const leaf = fc.oneof(fc.string(), fc.double({ noNaN: true, noDefaultInfinity: true }), fc.uint8Array(), fc.boolean())

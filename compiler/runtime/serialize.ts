@@ -12,6 +12,16 @@ export function serialize(data: unknown, base64 = nodeBase64): string {
   return JSON.stringify(needsTags(data) ? addTags(data, base64) : data)
 }
 
+/** The length of {@link serialize}'s result, without the cost of encoding any bytes. */
+export function serializedLength(data: unknown): number {
+  let encodedChars = 0
+  const encode = ({ length }: Uint8Array): string => {
+    encodedChars += Math.ceil((4 * length) / 3)
+    return ''
+  }
+  return serialize(data, { ...nodeBase64, encode }).length + encodedChars
+}
+
 /** The inverse of {@link serialize}. The input is untrusted, so callers must handle an exception for malformed text. */
 export function deserialize(text: string, base64 = nodeBase64): unknown {
   const data: unknown = JSON.parse(text)

@@ -1,0 +1,26 @@
+import { SubjectGone, type SubjectFailure } from '@peerlab/engine/judging'
+import type { SourcePosition } from './source-positions.ts'
+
+type SourceLine = Omit<SourcePosition, 'column'>
+
+/** Thrown when the code exceeds the step limit for one call. */
+export class EndlessLoop extends SubjectGone {
+  /** The line that was running, if it's known. */
+  readonly position: SourceLine | undefined
+
+  constructor(error: SubjectFailure, place: string) {
+    super(`${error.message}${formatErrorLocation(error)}`, place)
+    this.position = locateError(error)
+  }
+}
+
+/** Formats the location of an error in the student's code, as in `, at gossip.ts:31`. */
+export function formatErrorLocation(error: SubjectFailure): string {
+  const position = locateError(error)
+  return position === undefined ? '' : `, at ${position.file}:${position.line}`
+}
+
+function locateError({ stack = '' }: SubjectFailure): SourceLine | undefined {
+  const [, file, line] = /^ {4}at (.+):(\d+):\d+$/m.exec(stack) ?? []
+  return file === undefined ? undefined : { file, line: Number(line) }
+}

@@ -1,0 +1,125 @@
+/** A student who only has a browser must get the grader's verdicts, so both check the same submissions here. */
+import { join } from 'node:path'
+import type { Browser, Page } from 'playwright-core'
+import { build } from 'vite'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { Grader } from '../../../cli/grading/grader.ts'
+import { mistakesOf, validDesignsOf } from '../../../cli/grading/lab/contract-of.ts'
+import { findManifest, readManifests } from '../../../cli/grading/lab/manifest.ts'
+import { patchedSolution, solutionText } from '../../../cli/labs/starter/solution-text.ts'
+import { builtPractice } from '../../../cli/present/start/build-decks.ts'
+import { createContext } from '../../../cli/shared/context.ts'
+import { gzipPlugin } from '../../../ui/build/gzip-plugin.ts'
+import { workStorageKey } from '../../../ui/labs/code/work.ts'
+import { scriptPlugin } from '../../../ui/sandbox/script-plugin.ts'
+import { writeFiles } from '../../cli/support/class.ts'
+import { isRelease, sample } from '../../support/sample.ts'
+import { serveStatic } from '../../support/static-server.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
+import { launchBrowser } from '../support/launch-browser.ts'
+import { hasWebKit, launchWebKit, type WebKit } from '../support/webkit.ts'
+import { ownCases } from './parity/own-cases.ts'
+
+const submissionOf = (lab, name, files, tasks = lab.tasks.map(({ id }) => id)) => ({ lab, name, files, tasks })
+const solutionOf = (lab) => Object.fromEntries(lab.files.map((file) => [file, solutionText(lab.id, file)]))
+const patched = (lab, patch, list) =>
+  Object.fromEntries([...patchedSolution(lab.id, lab.files, patch, list)].map(([file, { text }]) => [file, text]))
+
+const solutions = readManifests().map((lab) => submissionOf(lab, 'the solution', solutionOf(lab)))
+const designs = []
+const mistakes = []
+for (const lab of readManifests()) {
+  for (const design of await validDesignsOf(lab.id))
+    designs.push(submissionOf(lab, design.name, patched(lab, design, 'valid-designs.ts')))
+  // With about a thousand of these, we only check the task that each one is meant to fail.
+  for (const mistake of await mistakesOf(lab.id))
+    mistakes.push(submissionOf(lab, mistake.name, patched(lab, mistake, 'mistakes.ts'), [mistake.task]))
+}
+const own = ownCases.map(({ name, lab: id = '00-hello', top = '', perNode = '', helpers, earnsPoints }) => {
+  const lab = findManifest(id)
+  const main = `${solutionText(id, lab.files[0]).replace('this.#host = host', `$&; ${perNode}`)};\n${top}`
+  return { ...submissionOf(lab, name, { [lab.files[0]]: main, ...helpers }, [lab.tasks[0].id]), earnsPoints }
+})
+
+const grader = new Grader({ concurrency: 1 })
+afterAll(() => grader.close())
+
+/** Leaves out the tasks that end in an error instead of a verdict, such as a compile error or an infinite loop. */
+async function checkInGrader({ lab, files, tasks }) {
+  const folder = createTempDir()
+  writeFiles(folder, files)
+  const verdicts = []
+  const onVerdict = ({ task, status, details }) =>
+    (status === 'passed' || details) && verdicts.push({ task, status, rule: details?.rule, thrown: details?.thrown })
+  await grader.grade(lab, { folder, tasks, onVerdict })
+  return verdicts
+}
+
+const byTask = (verdicts) => Object.fromEntries(verdicts.map(({ task, ...verdict }) => [task, verdict]))
+const passedIn = (verdicts) => verdicts.flatMap(({ task, status }) => (status === 'passed' ? task : []))
+
+describe("the page's worker agrees with the grader", () => {
+  let browser: Browser
+  let page: Page
+
+  beforeAll(async () => {
+    const input = join(import.meta.dirname, 'parity', 'check-in-page.ts')
+    const { output } = await build({
+      configFile: false,
+      logLevel: 'error',
+      plugins: [gzipPlugin(), scriptPlugin({ isInPage: true })],
+      build: { write: false, minify: false, rolldownOptions: { input, output: { codeSplitting: false } } },
+    })
+    browser = await launchBrowser({ isOptimizing: isRelease })
+    page = await browser.newPage()
+    await page.addScriptTag({ content: output[0].code, type: 'module' })
+    await page.waitForFunction('globalThis.checkInPage')
+  }, 300_000)
+  afterAll(() => browser?.close())
+
+  test.each([
+    ...own,
+    ...sample(solutions, ({ lab }) => ['04-partitions-challenge', '16a-late-blocks'].includes(lab.id)),
+    ...sample(designs, (_, i) => i === 0),
+    ...sample(mistakes, (_, i) => i % 150 === 0),
+  ])('$lab.id: $name', async (submission) => {
+    const { lab, files, tasks, earnsPoints } = submission
+    const request = { lab: lab.id, className: lab.exports[0], files, tasks }
+    const [inPage, inGrader] = await Promise.all([
+      page.evaluate((each) => globalThis.checkInPage(each), request),
+      checkInGrader(submission),
+    ])
+    expect(byTask(inPage)).toEqual(byTask(inGrader))
+    if (earnsPoints !== undefined) expect(passedIn(inGrader).length > 0).toBe(earnsPoints)
+  })
+})
+
+describe.runIf(isRelease && hasWebKit)('Results on a built site in WebKit agrees with the grader', () => {
+  let webkit: WebKit
+  let site
+
+  beforeAll(async () => {
+    site = await serveStatic(await builtPractice(createContext([])), '/')
+    webkit = await launchWebKit()
+    await webkit.open(site.url)
+  }, 600_000)
+  afterAll(async () => {
+    await webkit?.close()
+    site?.server.close()
+  })
+
+  test.each([...own, ...solutions])('$lab.id: $name', async ({ lab, files }) => {
+    const key = JSON.stringify(workStorageKey(lab.id))
+    const pick = (isOwn) => Object.fromEntries(Object.entries(files).filter(([f]) => lab.files.includes(f) === isOwn))
+    const work = { files: pick(true), helpers: pick(false), passed: [], hints: {} }
+    await webkit.evaluate(`localStorage.setItem(${key}, ${JSON.stringify(JSON.stringify(work))})`)
+    await webkit.evaluate(`location.hash = '${lab.id}/results'`)
+    const inGrader = await checkInGrader({ lab, files })
+    const saved = async () => JSON.parse(await webkit.evaluate(`localStorage.getItem(${key})`))
+    const countResults = ({ passed, failures = {} }) => passed.length + Object.keys(failures).length
+    await expect.poll(async () => countResults(await saved()), { timeout: 120_000 }).toBe(lab.tasks.length)
+    const { passed } = await saved()
+    await webkit.evaluate("location.hash = ''")
+    expect(passed.sort()).toEqual(passedIn(inGrader).sort())
+  })
+})

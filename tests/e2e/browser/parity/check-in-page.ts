@@ -1,0 +1,25 @@
+/** Runs in a browser, and checks a submission with the practice site's compiler and worker. */
+import { gradeInWorker } from '../../../../apps/practice/checks/grade-in-worker.ts'
+import { Compiler } from '../../../../ui/labs/code/compiler.ts'
+
+const compiler = new Compiler()
+
+/** Leaves out the tasks that end in an error instead of a verdict. */
+async function checkInPage({ lab, className, files, tasks }) {
+  const { scripts, faults, isInterrupted } = (await compiler.compile(files))!
+  if (isInterrupted) throw new Error(faults[0].message)
+  const verdicts = []
+  for (let remaining = scripts ? tasks : []; remaining.length > 0;) {
+    let current
+    const request = { kind: 'judge', code: { ...scripts, lab, className, source: '' }, tasks: remaining }
+    const { kind } = await gradeInWorker(request, new AbortController().signal, {
+      onTaskStart: (task) => (current = task),
+      onVerdict: (verdict) => verdicts.push(verdict),
+    })
+    const isOpen = (id) => id !== current && !verdicts.some(({ task }) => task === id)
+    remaining = kind === 'stopped' && current !== undefined ? remaining.filter(isOpen) : []
+  }
+  return verdicts.map(({ task, status, finding }) => ({ task, status, rule: finding?.rule, thrown: finding?.thrown }))
+}
+
+Object.assign(globalThis, { checkInPage })

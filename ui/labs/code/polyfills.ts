@@ -1,0 +1,12 @@
+/** Adds the built-ins that the grader has and Safari 16.4 lacks. Import this before the sandbox removes any. */
+import 'core-js/es/array-buffer/transfer.js'
+import 'core-js/es/array-buffer/transfer-to-fixed-length.js'
+import 'core-js/es/disposable-stack/index.js'
+import 'core-js/es/error/is-error.js'
+import 'core-js/es/iterator/index.js'
+import 'core-js/es/map/group-by.js'
+import 'core-js/es/math/f16round.js'
+import 'core-js/es/object/group-by.js'
+import 'core-js/es/regexp/escape.js'
+import 'core-js/es/set/index.js'
+import 'core-js/es/symbol/dispose.js'
