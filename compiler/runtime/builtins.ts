@@ -1,4 +1,4 @@
-/** Makes a browser's built-ins match the grader's, because browsers get new ones a year or two before Node. */
+/** Makes a browser's built-ins match the grader's, because browsers get new ones before Node does. */
 import graderBuiltins from './builtins.json' with { type: 'json' }
 
 /** Maps a name such as `Map.prototype` to the names of that object's properties, separated by spaces. */

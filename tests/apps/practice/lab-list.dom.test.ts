@@ -72,7 +72,7 @@ test('marks the lab whose code has changed since it passed', async () => {
 test("the download has the workspace's helpers, and names an imported file that it lacks", async () => {
   const files = {
     ...alpha.starter,
-    'alpha.ts': "import './lib/mine.ts'\nimport './lost.ts'\nimport { Unused } from './types'",
+    'alpha.ts': "import './lib/mine.ts'\nimport './lost.ts'",
   }
   localStorage.setItem(workStorageKey('alpha'), JSON.stringify({ files, helpers: { 'lib/mine.ts': '// mine' } }))
   const page = await open()

@@ -6,7 +6,7 @@ import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { solutionText } from '../../../cli/labs/starter/solution-text.ts'
 import { hasQuiz } from '../../../course/labs/quiz.ts'
 import { describeCommands } from '../../../ui/labs/code/commands.ts'
-import { libraries } from '../../../ui/labs/code/libraries.ts'
+import { libraries } from '../../../ui/player/libraries.ts'
 import { hostApiPlugin } from '../../../apps/practice/build/host-api-plugin.ts'
 import LabReadme from '../../../apps/practice/LabReadme.vue'
 import { readmeActionsKey } from '../../../apps/practice/readme-actions.ts'
@@ -79,7 +79,7 @@ test.each(readManifests())('the API reference of $id explains each library name 
   const page = mount((await import('../../../apps/practice/ApiReference.vue')).default, { props: { lab: lab.id } })
   const { intro, tasks } = readBrowserText(foldersOf(lab.id).source)
   const text = [intro, ...tasks.flatMap((task) => [task, ...task.hints].map((part) => part.text))].join('\n')
-  const mentioned = Object.keys(libraries.get('@peerlab/engine/lab')!).filter(
+  const mentioned = Object.keys(libraries['@peerlab/engine/lab']).filter(
     (name) => /[A-Z\d]/.test(name) && new RegExp(`\`${name}\\b`).test(text),
   )
   const code = lab.files.map((file) => solutionText(lab.id, file)).join('\n')

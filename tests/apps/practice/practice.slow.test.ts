@@ -192,7 +192,7 @@ describe('saved work', () => {
 
 test('compile() locates the errors in every file by character, and lists the missing imports', async () => {
   const { scripts, faults, missing } = await compileFiles({
-    'a.ts': "import './b.ts'\n/* é */ import './c.ts'",
+    'a.ts': "import './b.ts'\n/* é */ import './c.ts'\nimport { Unused } from './types'",
     'b.ts': 'let é\nlet é',
   })
   expect(scripts).toBeUndefined()

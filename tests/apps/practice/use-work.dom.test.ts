@@ -192,11 +192,12 @@ test('codeNow() resolves to the current code, or to undefined if the code has er
   expect(page.compiled.value.scripts).toEqual(starter)
   await finish()
   const faulty = codeAfter('(')
-  await finish({ scripts: {}, faults: [{}] })
+  await finish({ faults: [{}] })
   expect(newest.value).toEqual({
     lab: 'one',
-    scripts: filesOf('mine'),
-    class: 'A',
+    ...filesOf('mine'),
+    name: 'a.ts',
+    className: 'A',
     source: 'mine\nhelp',
     digest: digestOf(lab, { 'a.ts': 'mine' }),
   })

@@ -21,7 +21,7 @@ try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } })
     await page.goto(`${url}#${lab.id}/${lab.tasks.at(-1)!.id}`)
     const first = await timeCheckSeconds(page, lab, '')
-    await page.waitForTimeout(3000)
+    await page.waitForTimeout(10_000) // The browser optimizes the compiler in the background at first.
     const later = await timeCheckSeconds(page, lab, '\n')
     console.log(`${lab.id.padEnd(24)} first ${first.toFixed(2)} s, later ${later.toFixed(2)} s`)
     await page.close()

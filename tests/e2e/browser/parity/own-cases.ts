@@ -36,6 +36,7 @@ const moduleState: OwnCase[] = [
 
 const accepted = [
   assert('({}).__proto__ === undefined'),
+  'new Map().getOrInsert(1, 2); Uint8Array.fromHex(Uint8Array.of(1).toHex()).toBase64(); Iterator.concat([1])',
   'new Set([1]).union(new Set([2])).values().map(String).toArray()',
   "Object.groupBy([1], String); RegExp.escape('a'); Error.isError(1); Math.f16round(1)",
   assert("new TextDecoder('utf-8', { fatal: true }).decode(new TextEncoder().encode('\\ufeffé')) === 'é'"),
@@ -51,10 +52,9 @@ const accepted = [
 ]
 
 const rejected = [
-  'new Map().getOrInsert(1, 2)',
-  'new Uint8Array(1).toHex()',
   'Math.sumPrecise([1])',
-  'Iterator.concat([1])',
+  'Iterator.zip([[1]])',
+  'Temporal.Now.instant()',
   "eval('1')",
   "(() => {}).constructor('return 1')",
   "new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.of(255))",
