@@ -7,7 +7,7 @@ import type { LabRuntime } from './worker-subject.ts'
 
 /** A loop with slow iterations has to be stopped before the page terminates the worker, or its line would be lost. */
 const callTimeoutMs = labCodeTimeoutMs - 1000
-const stepsPerClockCheck = 1024
+const stepsPerClockCheck = 32
 
 const heartbeatIntervalMs = 200
 
