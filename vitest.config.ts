@@ -2,6 +2,7 @@
  * Peerlab's own tests. A file's name selects its tier and how it runs, as in `.slow.dom.test.ts`.
  * The labs (vitest.labs.config.ts) and tests/languages (Rust and Go) have configurations of their own.
  */
+import './cli/bin/require-node.js'
 import { defineConfig } from 'vitest/config'
 import { parseCLI, type InlineConfig } from 'vitest/node'
 import { assertTestableRoot } from './cli/vitest/check-root.ts'

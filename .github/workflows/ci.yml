@@ -46,10 +46,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      # This only provides npm. The course runs on the Node version that the lockfile pins.
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci
       - if: runner.os == 'Linux' && contains(matrix.command, 'test:full')
@@ -71,7 +70,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - uses: actions/setup-go@v7
         with:

@@ -45,10 +45,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      # This only provides npm. The course builds with the Node version that the lockfile pins.
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - id: pages
         uses: actions/configure-pages@v6

@@ -23,7 +23,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           # Other workflows can write to the cache, so a release doesn't use it.
           package-manager-cache: false
       - run: npm ci
@@ -56,7 +56,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v8
         with:
           name: packages
@@ -81,10 +81,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      # This only provides npm. The course runs on the Node version that the lockfile pins.
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci
       - if: runner.os == 'Linux'

@@ -37,7 +37,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v7
         with:
-          node-version: 24 # Trusted publishing needs npm 11.5.1, and Node 22 comes with npm 10.
+          node-version: 26
       - uses: actions/download-artifact@v8
         with:
           name: packages

@@ -1,9 +1,10 @@
 /**
  * Installs a clone's dependencies if they're missing or out of date, so that `npm start` and `npm test` work right after
- * `git clone` or `git pull`. This runs before the bundled Node exists, so it's plain JavaScript without dependencies.
+ * `git clone` or `git pull`. It has no dependencies, and it's JavaScript so that an old Node gets as far as the error.
  *
- * Without `--all`, it leaves out the test tools, and also the bundled Node if the system's is new enough.
+ * Without `--all`, it leaves out the test tools.
  */
+import './require-node.js'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, rmSync } from 'node:fs'
@@ -17,9 +18,8 @@ import {
   recallProblem,
   rememberProblem,
 } from '../setup/install-problem.js'
-import { absentWorkspaces, findOutdatedPackages, runtimeWorkspace } from '../setup/outdated-packages.js'
+import { absentWorkspaces, findOutdatedPackages } from '../setup/outdated-packages.js'
 import { npmEnvironment } from '../shared/npm-environment.js'
-import { canRunClone } from './node-version.js'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 const couldNotRun = 3
@@ -86,8 +86,7 @@ async function install({ announcement, args }) {
 
 /** Returns undefined if the dependencies are up to date. */
 function planInstall() {
-  const isNeeded = (dir) => process.argv.includes('--all') || (dir === runtimeWorkspace && !hasNewSystemNode())
-  const skipped = absentWorkspaces(root).filter((dir) => !isNeeded(dir))
+  const skipped = process.argv.includes('--all') ? [] : absentWorkspaces(root)
   // No dependency needs its install script. Our .npmrc has the other settings, so that a plain `npm ci` gets them too.
   const flags = ['--ignore-scripts', '--prefer-offline', ...workspaceFlags(skipped)]
   const outdated = findOutdatedPackages(root, skipped)
@@ -104,11 +103,6 @@ function planInstall() {
     args: ['install', '--no-save', ...flags],
     outdated,
   }
-}
-
-function hasNewSystemNode() {
-  const isBundled = process.execPath.startsWith(root)
-  return !isBundled && canRunClone()
 }
 
 /** Selects workspaces by name, because a path would also select those below it. */

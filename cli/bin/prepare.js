@@ -8,7 +8,6 @@ import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { linkBundledNode } from '../setup/link-bundled-node.js'
 import { saveDownloadedStarters } from '../setup/save-downloaded-starters.js'
 
 const prebuiltBranchHint = `
@@ -23,7 +22,6 @@ const isGitInstall = process.env['_PACOTE_NO_PREPARE_'] !== undefined
 const isPacking = isAbsolute(process.env['npm_package_resolved'] ?? '')
 
 if (isGitInstall) writeToTerminal(prebuiltBranchHint)
-linkBundledNode(root)
 if (isPacking) buildPackage()
 else saveDownloadedStarters(root)
 

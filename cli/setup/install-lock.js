@@ -1,4 +1,4 @@
-/** Keeps two installs from writing to one node_modules. It's plain JavaScript because it runs on the system's Node. */
+/** Keeps two installs from writing to one node_modules. This is JavaScript because install.js imports it. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 

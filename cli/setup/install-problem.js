@@ -1,4 +1,4 @@
-/** Explains a failed install, and remembers one that would fail again. It's plain JavaScript for the system's Node. */
+/** Explains a failed install, and remembers one that would fail again. It's JavaScript for install.js. */
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,10 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-export const runtimeWorkspace = 'cli/runtime'
 const toolsWorkspace = 'tools'
 
-/** Documented in outdated-packages.d.ts. This is plain JavaScript because install.js runs on the system's Node. */
+/** Documented in outdated-packages.d.ts. This is JavaScript because install.js imports it. */
 export function findOutdatedPackages(root, skipped = absentWorkspaces(root)) {
   // npm writes this file last, so it's missing after an interrupted install.
   const installed = readLockedPackages(join(root, 'node_modules', '.package-lock.json'))
@@ -32,8 +31,7 @@ export function findOutdatedPackages(root, skipped = absentWorkspaces(root)) {
 
 /** Lists the workspaces that not every clone needs, and that this one hasn't installed. */
 export function absentWorkspaces(root) {
-  const isLinked = (dir) => existsSync(join(root, 'node_modules', '@peerlab', dir.split('/').pop()))
-  return [runtimeWorkspace, toolsWorkspace].filter((dir) => !isLinked(dir))
+  return existsSync(join(root, 'node_modules', '@peerlab', toolsWorkspace)) ? [] : [toolsWorkspace]
 }
 
 function readLockedPackages(path) {

@@ -7,7 +7,7 @@ const boardStarters = ['src/board.ts', 'test/puzzles/why-wont-it-connect.test.ts
 
 /**
  * A ZIP download has no Git history to restore a starter from, so we save the starters before the student edits them.
- * This runs on the system's Node, so it can't import course/labs/starter.ts, which reads the copies.
+ * course/labs/starter.ts reads the copies.
  */
 export function saveDownloadedStarters(root) {
   const labsDir = join(root, 'labs')

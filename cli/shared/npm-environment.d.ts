@@ -6,6 +6,6 @@ export const treeSettings: readonly string[]
 
 /**
  * Returns the environment for a nested npm. A parent npm exports its settings as variables, which outrank an .npmrc. We
- * remove {@link treeSettings}, its project directory, and `allow-scripts`, which npm 11 rejects in the environment.
+ * remove {@link treeSettings}, its project directory, and `allow-scripts`, which npm rejects in the environment.
  */
 export function npmEnvironment(): NodeJS.ProcessEnv

@@ -1,4 +1,4 @@
-/** Documented in npm-environment.d.ts. This is plain JavaScript because install.js runs on the system's Node. */
+/** Documented in npm-environment.d.ts. This is JavaScript because install.js imports it. */
 export const treeSettings = [
   'include[]=dev',
   'include[]=optional',

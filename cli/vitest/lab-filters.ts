@@ -1,4 +1,4 @@
-/** Decides which labs a Vitest command line asks for. Like the plugin, this has to work on Node 20. */
+/** Decides which labs a Vitest command line asks for. */
 import { existsSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { namesIn } from '../../shared/list-files.ts'

@@ -1,4 +1,3 @@
-/** Editors start Vitest with the system's Node, so this file and its imports have to work on Node 20. */
 import { existsSync } from 'node:fs'
 import inspector from 'node:inspector'
 import { basename, dirname, join, posix, relative, resolve } from 'node:path'

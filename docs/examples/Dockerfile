@@ -1,7 +1,7 @@
 # A Peerlab image for clusters. Build it from the repository root:
 #
 #   docker build --file docs/examples/Dockerfile --tag example.org/peerlab:1 .
-FROM node:24-bookworm-slim
+FROM node:26-slim
 WORKDIR /opt/peerlab
 COPY . .
 RUN npm ci

@@ -46,13 +46,11 @@ const page = (packageUrl: string, commandSuffix: '' | '.cmd'): Markup => html`<!
 </style>
 <h1>Install Peerlab on your laptop</h1>
 <p>Peerlab downloads from the presenter's computer, so you don't need internet access.
-With Node 22.13 or newer, run these commands in an empty directory:</p>
+With Node 26 or newer, run these commands in an empty directory:</p>
 <pre>npm${commandSuffix} install --no-audit --allow-remote=root ${packageUrl}
 npx${commandSuffix} peerlab init</pre>
 ${commandSuffix === '' ? html`<p>In PowerShell, use <code>npm.cmd</code> and <code>npx.cmd</code>.</p>` : null}
 <p>To share it with a neighbor, <a href="${packagePath}" download>download the package</a>.
 They can install it with <code>npm${commandSuffix} install --no-audit ./peerlab.tgz</code>.</p>
-<p>If your Node is too old, ask the presenter for a build of Node for your system,
-and add it with <code>npm${commandSuffix} install --no-audit --prefix .peerlab/node ./node-&lt;system&gt;.tgz</code>.</p>
 </html>
 `

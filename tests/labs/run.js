@@ -1,9 +1,9 @@
 // `npm run test:labs`: runs the labs' tests once, without the challenges. Class repositories call this file too.
+import '../../cli/bin/require-node.js'
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseCLI } from 'vitest/node'
-import '../../cli/bin/read-typescript.js'
 
 const { readManifests } = await import('../../cli/grading/lab/manifest.ts')
 const { isNumber, matchLabs } = await import('../../cli/grading/lab/match-names.ts')

@@ -1,6 +1,6 @@
 /**
  * Adds a release's code to code.zip: the solutions that changed, which it takes from Git, and the TypeScript files in
- * the release's directory, which it then deletes. Usage: npx node tests/released/write-code.ts <commit>
+ * the release's directory, which it then deletes. Usage: node tests/released/write-code.ts <commit>
  */
 import { execFileSync } from 'node:child_process'
 import { rmSync, writeFileSync } from 'node:fs'

@@ -1,6 +1,6 @@
 /**
  * Records this checkout's starters and hints, so that later versions still recognize them in students' files. Run it
- * before you change one: npx node tests/released/write-labs.ts
+ * before you change one: node tests/released/write-labs.ts
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

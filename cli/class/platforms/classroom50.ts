@@ -11,7 +11,7 @@ export function classroom50Files(lab: GraderLab): PackageFiles {
   const folder = `autograders/${lab.id}`
   const files = graderFiles(lab, `${folder}/peerlab`)
   files.set(`${folder}/autograder.py`, textFile(autograder(lab)))
-  files.set('runtime.json', textFile(`${JSON.stringify({ 'runs-on': 'ubuntu-latest', node: '24' }, null, 2)}\n`))
+  files.set('runtime.json', textFile(`${JSON.stringify({ 'runs-on': 'ubuntu-latest', node: '26' }, null, 2)}\n`))
   for (const [path, file] of starterFiles(lab, 'template')) files.set(path, file)
   return files
 }

@@ -23,7 +23,7 @@ interface GraderPackage {
   readonly 'package-lock.json': object
 }
 
-const workspaces = ['engine', 'cli', 'cli/runtime']
+const workspaces = ['engine', 'cli']
 
 /** npm never includes a lock file in a package, so we save the result of {@link graderPackage} here before packing. */
 export const packedGraderPackage = join(projectRoot, 'stage', 'dist', 'grader-package.json')

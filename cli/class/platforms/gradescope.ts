@@ -20,24 +20,24 @@ function setup({ compilers }: GraderLab): string {
 set -euo pipefail
 cd "\${AUTOGRADER_ROOT:-/autograder}/source/peerlab"
 
-if ! command -v npm >/dev/null; then
+# Gradescope's images lack Node 26, so we install its latest release here. Its Linux builds need libatomic.
+if ! node cli/bin/require-node.js 2>/dev/null; then
   apt-get update
-  DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends ca-certificates nodejs npm
+  DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends ca-certificates curl libatomic1
+  download() {
+    curl --fail --silent --show-error --location --proto =https --output "$1" "https://nodejs.org/dist/latest-v26.x/$1"
+  }
+  download SHASUMS256.txt
+  archive=$(grep -o "node-v[0-9.]*-linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/').tar.gz" SHASUMS256.txt)
+  download "$archive"
+  sha256sum --check --ignore-missing --quiet SHASUMS256.txt
+  mkdir -p node
+  tar -xzf "$archive" -C node --strip-components=1 --no-same-owner
+  rm "$archive" SHASUMS256.txt
 fi
-
-# This also installs Peerlab's own Node. We skip install scripts: none are needed, and the system's Node may be too old.
+export PATH="$PWD/node/bin:$PATH"
+node --version
 npm ci --ignore-scripts --no-audit --no-fund
-# npm 10 and older don't link that Node, because the packages for other platforms declare a binary with the same name.
-if [ ! -e node_modules/.bin/node ]; then
-  mkdir -p node_modules/.bin
-  (cd node_modules/.bin && ln -sf ../node-*/bin/node node)
-fi
-if ! node_modules/.bin/node --version; then
-  # Node's Linux builds need this library, which minimal images omit.
-  apt-get update
-  DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends libatomic1
-  node_modules/.bin/node --version
-fi
 ${install}
 # Prevent other users from reading the grader and its key.
 chmod -R go-rwx "\${AUTOGRADER_ROOT:-/autograder}/source"
@@ -52,7 +52,8 @@ function runAutograder({ id, compilers }: GraderLab, hasKey: boolean): string {
 set -euo pipefail
 export AUTOGRADER_ROOT="\${AUTOGRADER_ROOT:-/autograder}"
 peerlab="$AUTOGRADER_ROOT/source/peerlab"
-exec ${wrapper}"$peerlab/node_modules/.bin/node" "$peerlab/cli/bin/peerlab.js" grade ${id} \\
+export PATH="$peerlab/node/bin:$PATH"
+exec ${wrapper}node "$peerlab/cli/bin/peerlab.js" grade ${id} \\
   --submission "$AUTOGRADER_ROOT/submission" --format gradescope${key}
 `
 }

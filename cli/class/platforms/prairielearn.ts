@@ -93,7 +93,7 @@ function dockerfile({ compilers }: GraderLab, image: string): string {
   const install = compilers === undefined ? '' : `RUN sh ${toolchainsFile} install ${compilers.join(' ')}\n`
   return `# docker build --platform linux/amd64 --tag ${image} .
 # docker push ${image}
-FROM node:24-bookworm-slim
+FROM node:26-slim
 WORKDIR /opt/peerlab
 COPY peerlab/ ./
 RUN npm ci --no-audit --no-fund && npm cache clean --force

@@ -49,7 +49,7 @@ for language; do
   # Grading the starter builds the SDK, and fails the setup if the compiler doesn't work.
   mkdir -p "$dir/starter-$language"
   cp "$peerlab/sdk/starters/${lab.id}/$main" "$dir/starter-$language"
-  PATH="$peerlab/node_modules/.bin:$PATH" node "$peerlab/cli/bin/peerlab.js" grade ${lab.id} \\
+  node "$peerlab/cli/bin/peerlab.js" grade ${lab.id} \\
     --submission "$dir/starter-$language" --format csv >/dev/null
 done
 `

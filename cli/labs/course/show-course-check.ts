@@ -7,9 +7,7 @@ import { requireLab } from '../resolve-lab.ts'
 import { readManifests } from '../../grading/lab/manifest.ts'
 import { matchLabs, matchModules, readModules } from '../../grading/lab/match-names.ts'
 import { indented, statusSymbol } from '../show-task.ts'
-import { workspaceRoot } from '../../shared/project.ts'
 import { checkCourse } from './check-course.ts'
-import { findDependencyProblem } from './check-dependencies.ts'
 
 export type DeckCheck = readonly [
   check: string,
@@ -75,6 +73,4 @@ async function* findings(
       }
     }
   }
-  const problem = findDependencyProblem(workspaceRoot)
-  if (problem !== undefined) yield { lab: 'package.json', check: 'The module installs on every system', problem }
 }

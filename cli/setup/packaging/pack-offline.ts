@@ -1,13 +1,11 @@
 /**
  * `npm run pack:offline`: bundles the package and its dependencies for every platform into one tarball that installs
  * offline. By default, it goes where the presentation server looks for it, and `--to` overrides that directory.
- * `--with-node` also downloads Node for each platform, for participants whose version is too old.
  */
 import { mkdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
-import runtime from '../../runtime/package.json' with { type: 'json' }
 import { offlinePackage } from '../../shared/project.ts'
 import { npmPack, runNpm } from '../../shared/run-npm.ts'
 import { writeManifest } from '../packed-manifest.ts'
@@ -18,7 +16,7 @@ const platforms = ['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'wi
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { to: { type: 'string', default: dirname(offlinePackage) }, 'with-node': { type: 'boolean' } },
+  options: { to: { type: 'string', default: dirname(offlinePackage) } },
 })
 const target = resolve(values.to)
 const file = join(target, basename(offlinePackage))
@@ -40,9 +38,4 @@ withUnpacked(positionals[0], (folder, published) => {
   writeManifest(folder, { ...manifest, optionalDependencies, bundleDependencies, private: true })
   writeAtomically(file, npmPack(folder))
 })
-if (values['with-node'] === true) {
-  const nodes = Object.entries(runtime.optionalDependencies).map(([name, version]) => `${name}@${version}`)
-  runNpm(target, 'pack', '--silent', ...nodes)
-  console.log('To use one of these Node builds, run: npm install --no-audit --prefix .peerlab/node ./node-<system>.tgz')
-}
 console.log(`Wrote ${file}. To install it offline, run: npm install --no-audit ./peerlab.tgz`)

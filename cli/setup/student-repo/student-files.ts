@@ -123,7 +123,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22${isInstalled ? '' : '\n          cache: npm'}
+          node-version: 26${isInstalled ? '' : '\n          cache: npm'}
       - if: hashFiles('labs/**/*.rs') != ''
         run: rustup target add wasm32-unknown-unknown
       - if: hashFiles('labs/**/*.go') != ''
@@ -157,7 +157,7 @@ export function studentReadme(
     `| \`npx peerlab run ${runnable.scenario} --lab ${runnable.id} --seed 1\` | Run a simulation with your code |\n`
   return `# Peerlab: learn peer-to-peer networking by running it
 
-You need ${isInstalled ? 'Node 22.13 or newer' : 'git and any version of Node with npm (the install includes the Node that Peerlab needs)'}.
+You need Git, and Node 26 or newer.
 In PowerShell, type \`npm.cmd\` and \`npx.cmd\` instead of \`npm\` and \`npx\`. To set up, run:
 
 \`\`\`sh

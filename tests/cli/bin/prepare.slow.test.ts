@@ -7,22 +7,15 @@ import { createTempDir } from '../../support/temp-dir.ts'
 import project from '../../../package.json' with { type: 'json' }
 import { writeFiles } from '../support/class.ts'
 
-const sources = [
-  'bin/prepare.js',
-  'runtime/package.json',
-  'setup/link-bundled-node.js',
-  'setup/save-downloaded-starters.js',
-  'shared/npm-environment.js',
-]
+const sources = ['bin/prepare.js', 'setup/save-downloaded-starters.js']
 
 /** Runs the script as npm would, in a clone whose CLI prints its arguments and fails. */
-function prepare(env: NodeJS.ProcessEnv, files: Record<string, string> = {}) {
+function prepare(env: NodeJS.ProcessEnv) {
   const cwd = createTempDir()
   for (const file of sources) cpSync(join(projectRoot, 'cli', file), join(cwd, 'cli', file))
   writeFiles(cwd, {
     'package.json': '{ "type": "module" }',
     'cli/bin/peerlab.js': 'console.log(...process.argv.slice(2)); process.exitCode = 3',
-    ...files,
   })
   return spawnSync(project.scripts.prepare, { cwd, env: { ...process.env, ...env }, shell: true, encoding: 'utf8' })
 }
@@ -33,8 +26,4 @@ test.each([undefined, 'null'])("doesn't start the CLI if npm_package_resolved is
 
 test('builds the package when npm packs it, and fails if the build does', () => {
   expect(prepare({ npm_package_resolved: projectRoot })).toMatchObject({ status: 3, stdout: 'prepare --package\n' })
-})
-
-test("fails an install if it can't link the bundled Node", () => {
-  expect(prepare({ npm_package_resolved: undefined }, { 'cli/runtime/package.json': 'corrupt' }).status).toBe(1)
 })

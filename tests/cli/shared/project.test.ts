@@ -11,10 +11,8 @@ import { excerpt, formatCount, formatMillis, formatPercent } from '../../../cli/
 import type * as Keep from '../../../cli/shared/temp-module.ts'
 import { linkEngine } from '../../../cli/setup/link-engine.ts'
 import { linkUiTypes } from '../../../cli/setup/link-ui.ts'
-import { linkBundledNode } from '../../../cli/setup/link-bundled-node.js'
 import type * as Roots from '../../../cli/shared/module-roots.ts'
 import { Output, type Stream } from '../../../cli/shared/output.ts'
-import runtime from '../../../cli/runtime/package.json' with { type: 'json' }
 import type * as Project from '../../../cli/shared/project.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { replacePath } from '../../../shared/replace-path.ts'
@@ -108,19 +106,6 @@ test.each([
     expect(execFileSync.mock.lastCall!.at(-1).env).not.toHaveProperty('npm_config_local_prefix')
   },
 )
-
-test("the bundled Node is linked only if it's installed and not linked yet", () => {
-  const execSync = vi.fn()
-  replace(childProcess, { execSync })
-  const nodePackage = Object.keys(runtime.optionalDependencies).at(-1)!
-  const calls = ['other', nodePackage, '.bin/node'].map((name) => {
-    writeFiles(workspace, { [`node_modules/${name}`]: '' })
-    linkBundledNode(workspace)
-    return execSync.mock.calls.length
-  })
-  expect(calls).toEqual([0, 1, 1])
-  expect(String(execSync.mock.lastCall![0])).toEqual(expect.stringContaining(nodePackage))
-})
 
 test('an installed package declares the types of each entry point of @peerlab/ui', () => {
   writeFiles(workspace, {

@@ -13,7 +13,7 @@ import { projectRoot } from '../../../cli/shared/project.ts'
 import project from '../../../package.json' with { type: 'json' }
 
 /** One version for each way that npm handles `--allow-git`. */
-const npmVersions = ['10.9.11', '11.12.1', '12.2.3']
+const npmVersions = ['11.12.1', '12.2.3']
 
 const tempDir = createTempDir()
 const repository = join(tempDir, 'repository')

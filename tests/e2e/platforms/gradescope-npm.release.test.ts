@@ -1,33 +1,25 @@
 /** Builds the autograder with a real npm. The other platform tests use a fake one. */
 import { execFileSync } from 'node:child_process'
-import { cpSync, readFileSync, writeFileSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { cpSync, readFileSync } from 'node:fs'
+import { delimiter, dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { npmEnvironment } from '../../../cli/shared/npm-environment.js'
-import { runNpm } from '../../../cli/shared/run-npm.ts'
 import { unzipTo } from '../../cli/class/platforms/platforms.ts'
 import { peerlab } from '../../cli/support/peerlab.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
-/** The version in Ubuntu 22.04, which is Gradescope's default image. */
-const imageNpm = 'npm@8.5.1'
 const lab = '06a-multiaddr'
 
-it.runIf(process.platform === 'linux')(`Gradescope's autograder builds with ${imageNpm} and grades`, async () => {
-  const tools = createTempDir()
-  runNpm(tools, 'install', '--prefix=.', '--silent', '--ignore-scripts', '--no-audit', '--prefer-offline', imageNpm)
-  const bin = join(tools, 'node_modules', '.bin')
-  // A failing setup must not install packages on this machine.
-  writeFileSync(join(bin, 'apt-get'), '#!/bin/sh\n', { mode: 0o755 })
-
+it.runIf(process.platform === 'linux')("Gradescope's autograder installs its dependencies and grades", async () => {
   const root = createTempDir()
   await peerlab(['export', 'gradescope', lab, '--out', join(root, 'grader.zip')])
   unzipTo(readFileSync(join(root, 'grader.zip')), join(root, 'source'))
   cpSync(join(foldersOf(lab).solution, 'multiaddr.ts'), join(root, 'submission', 'multiaddr.ts'))
   const env = {
     ...npmEnvironment(),
-    PATH: [bin, process.env['PATH']].join(delimiter),
+    // With this Node, the setup installs nothing on the machine.
+    PATH: [dirname(process.execPath), process.env['PATH']].join(delimiter),
     AUTOGRADER_ROOT: root,
     PEERLAB_WORKSPACE: undefined,
     npm_config_prefer_offline: 'true',

@@ -13,6 +13,7 @@ import { validateReport } from '../../cli/grading/formats/schemas.ts'
 import { peerlab } from '../../cli/support/peerlab.ts'
 import { unzipTo, Workbench } from '../../cli/class/platforms/platforms.ts'
 import { isRelease } from '../../support/sample.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 /** We use a lab that grades quickly, because these tests are about the platforms. */
 const lab = '06a-multiaddr'
@@ -120,13 +121,27 @@ describe.runIf(hasShell)("Gradescope's autograder", () => {
     expect(stdout + JSON.stringify(results)).not.toContain(key)
   })
 
-  it('installs npm with the system package manager if npm is missing', async () => {
-    const place = join(bench.folder, 'bare-autograder')
-    mkdirSync(join(place, 'source'), { recursive: true })
-    unzipTo(readFileSync(join(bench.folder, 'a.zip')), join(place, 'source'))
-    const PATH = bench.withoutNpm(['sh', 'bash', 'env', 'chmod', 'mkdir', 'ln'])
-    const setup = await bench.run(join(place, 'source', 'setup.sh'), [], { AUTOGRADER_ROOT: place, PATH }, place)
-    expect(setup).toMatchObject({ code: 0, stdout: expect.stringMatching(/^v\d+\./) as unknown })
+  describe.runIf(process.platform === 'linux')('on an image without Node 26', () => {
+    function unpack(PATH: string) {
+      const place = createTempDir()
+      unzipTo(readFileSync(join(bench.folder, 'a.zip')), join(place, 'source'))
+      const run = (script: string) =>
+        bench.run(join(place, 'source', script), [], { AUTOGRADER_ROOT: place, PATH }, place)
+      return { place, run }
+    }
+
+    it('downloads Node, and grades with it', async () => {
+      const { place, run } = unpack(bench.withOldNode())
+      expect(await run('setup.sh')).toEqual({ code: 0, stdout: `${process.version}\n`, stderr: '' })
+      submit(join(place, 'submission'), submissions['the solution'])
+      await run('run_autograder')
+      expect(readJson(join(place, 'results', 'results.json'))).toHaveProperty('score', 100)
+    })
+
+    it("fails its setup if the download doesn't match its checksum", async () => {
+      const { run } = unpack(bench.withOldNode('0'.repeat(64)))
+      expect(await run('setup.sh')).toMatchObject({ code: 1, stdout: expect.stringContaining('FAILED') as unknown })
+    })
   })
 
   it('exits with code 3 and writes no results if its installation is broken', async () => {

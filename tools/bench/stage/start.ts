@@ -9,7 +9,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Page } from 'playwright-core'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
@@ -74,14 +74,11 @@ async function firstStart(visit: Visit): Promise<void> {
 async function start(visit: Visit): Promise<void> {
   const page = await browser.newPage()
   page.setDefaultTimeout(600_000)
-  // Under `npm run`, the PATH leads to the bundled Node, whereas a user's npm runs on the system's.
-  const path = process.env['PATH']!.split(delimiter).filter((dir) => !dir.includes('node_modules'))
   const startedAt = performance.now()
   const child = spawn('npm', ['start', '--', '--no-open', '--new-session', '--port', port], {
     cwd: projectRoot,
     env: {
       ...process.env,
-      PATH: path.join(delimiter),
       NODE_COMPILE_CACHE: join(tempDir, 'compile-cache'),
       PEERLAB_WORKSPACE: tempDir,
     },

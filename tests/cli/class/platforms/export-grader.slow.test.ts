@@ -84,7 +84,7 @@ test('in an exported grader, only the scripts are marked as executable', () => {
   expect(
     packages.map((files) => [...files].flatMap(([path, { isExecutable }]) => (isExecutable ? [path] : []))),
   ).toEqual([['setup.sh', 'run_autograder'], ['image/grade.sh'], []])
-  expect(JSON.parse(textOf(packages[2]!, 'runtime.json'))).toEqual({ 'runs-on': 'ubuntu-latest', node: '24' })
+  expect(JSON.parse(textOf(packages[2]!, 'runtime.json'))).toEqual({ 'runs-on': 'ubuntu-latest', node: '26' })
   expect(textOf(packages[2]!, 'autograders/03-gossip/autograder.py')).toContain('LAB = "03-gossip"')
 })
 
@@ -226,7 +226,7 @@ describe("an exported grader's lock file", () => {
     expect(lock).toMatchObject({
       requires: true,
       lockfileVersion: 3,
-      packages: { '': { workspaces: ['engine', 'cli', 'cli/runtime'] } },
+      packages: { '': { workspaces: ['engine', 'cli'] } },
     })
     return Object.keys((lock as { readonly packages: object }).packages)
   }
@@ -234,7 +234,6 @@ describe("an exported grader's lock file", () => {
   test('an exported lock file contains exactly the packages that Node would resolve from the CLI and the engine', () => {
     const needed = {
       engine: {},
-      'cli/runtime': {},
       cli: { dependencies: { a: '1', linked: '1' }, optionalDependencies: { gone: '1' } },
       'cli/node_modules/a': { dependencies: { b: '1' }, peerDependencies: { c: '1' } },
       'cli/node_modules/b': { dependencies: { a: '1' } },

@@ -3,7 +3,8 @@
  * packages.
  */
 import { execFile, execFileSync } from 'node:child_process'
-import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { hash } from 'node:crypto'
+import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { projectRoot } from '../../../../cli/shared/project.ts'
@@ -30,16 +31,21 @@ export class Workbench {
     this.#path = [bin, process.env['PATH']].join(delimiter)
   }
 
-  /** Returns a PATH with only the given system programs and an apt-get that installs the fake npm. */
-  withoutNpm(programs: readonly string[]): string {
-    const bin = join(this.folder, 'bare')
-    mkdirSync(bin)
-    for (const program of programs) {
-      symlinkSync(execFileSync('sh', ['-c', `command -v ${program}`], { encoding: 'utf8' }).trim(), join(bin, program))
-    }
-    const installNpm = `ln -s "${join(this.folder, 'bin', 'npm')}" "${bin}/npm"`
-    writeFileSync(join(bin, 'apt-get'), `#!/bin/sh\nif [ "$1" = install ]; then ${installNpm}; fi\n`, { mode: 0o755 })
-    return bin
+  /**
+   * Returns a PATH whose Node is too old. Its curl serves a release with the fake npm and the Node that runs the tests.
+   *
+   * @param checksum The release's published SHA-256, which is correct by default.
+   */
+  withOldNode(checksum?: string): string {
+    const bin = createTempDir()
+    const archive = `node-v26.0.0-linux-${process.arch}.tar.gz`
+    execFileSync('tar', ['-czf', join(bin, archive), '-C', this.folder, './bin'])
+    const published = checksum ?? hash('sha256', readFileSync(join(bin, archive)))
+    writeFileSync(join(bin, 'SHASUMS256.txt'), `${published}  ${archive}\n${published}  node-v26.0.0-win-x64.zip\n`)
+    const curl = `for url; do :; done; cp "${bin}/\${url#https://nodejs.org/dist/latest-v26.x/}" .`
+    for (const [name, script] of Object.entries({ node: 'exit 3', npm: 'exit 3', 'apt-get': '', curl }))
+      writeFileSync(join(bin, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    return [bin, process.env['PATH']].join(delimiter)
   }
 
   /** Runs a program and waits for it to exit. */
@@ -88,7 +94,6 @@ echo "$*" >> "${log}"
 [ "$1" = ci ] || exit 0
 test -f package-lock.json
 mkdir -p node_modules/@peerlab
-ln -s "${join(projectRoot, 'node_modules', '.bin')}" node_modules/
 for each in "${join(projectRoot, 'node_modules')}"/*; do
   case "$each" in
     */@peerlab) ;;

@@ -1,13 +1,10 @@
 import { expect, it } from 'vitest'
 import lock from '../../package-lock.json' with { type: 'json' }
 import project from '../../package.json' with { type: 'json' }
-import runtime from '../../cli/runtime/package.json' with { type: 'json' }
 
 interface Locked {
-  readonly version?: string
   readonly os?: string | readonly string[]
   readonly cpu?: string | readonly string[]
-  readonly bin?: { readonly [name: string]: string }
   readonly hasInstallScript?: boolean
   readonly optionalDependencies?: { readonly [name: string]: string }
 }
@@ -22,16 +19,6 @@ const systems = [
   ['win32', 'x64'],
   ['win32', 'arm64'],
 ] as const
-
-it.each(systems)('npm ci installs a Node binary for %s on %s', (os, cpu) => {
-  const matching = Object.entries(runtime.optionalDependencies).filter(([name, version]) => {
-    const locked = packages[`node_modules/${name}`]
-    return locked?.os === os && locked.cpu === cpu && locked.version === version && locked.bin?.['node'] !== undefined
-  })
-  expect(matching).toHaveLength(1)
-  // Starting with Node 25, the official Linux binaries need libatomic, which slim images and Ubuntu Server lack.
-  if (os === 'linux') expect(Number.parseInt(matching[0]![1], 10)).toBeLessThan(25)
-})
 
 it.each(systems)('every package with native binaries has a binary for %s on %s', (os, cpu) => {
   const isFor = (name: string): boolean => {
