@@ -8,23 +8,19 @@ import { setFlagsFromString } from 'node:v8'
 import { constants, createContext, Script } from 'node:vm'
 import { Realms, singleRealmFlag } from '../../../compiler/runtime/realms.ts'
 import { hostCodecs, type HostCodecs } from './host-codecs.ts'
-import { disableNetwork } from './disable-network.ts'
 import { LineChannel } from './line-channel.ts'
 import { WasmRuntime } from './wasm-runtime.ts'
 
 /** The request handler inside a realm. See realm.ts. */
 type RealmHandler = (operation: string, text: string, thrown?: unknown) => unknown
 
-disableNetwork()
 // Realms share Sparkplug's baseline code, so we compile it immediately. The optimizing tiers recompile a function in
-// every realm, so we raise their thresholds by a factor of 10 to 60. Older versions of V8 may not support these flags.
-if (Number.parseInt(process.versions.v8) >= 13) {
-  setFlagsFromString('--always-sparkplug')
-  // Otherwise a function that got hot in one realm, as in a soak test, skips the thresholds in every later realm.
-  setFlagsFromString('--no-profile-guided-optimization')
-  for (const threshold of ['maglev=4000', 'turbofan=100000', 'osr=30000'])
-    setFlagsFromString(`--invocation-count-for-${threshold}`)
-}
+// every realm, so we raise their thresholds by a factor of 10 to 60.
+setFlagsFromString('--always-sparkplug')
+// Otherwise a function that got hot in one realm, as in a soak test, skips the thresholds in every later realm.
+setFlagsFromString('--no-profile-guided-optimization')
+for (const threshold of ['maglev=4000', 'turbofan=100000', 'osr=30000'])
+  setFlagsFromString(`--invocation-count-for-${threshold}`)
 
 const [dir = '', input = '', output = '', runtime = 'script'] = process.argv.slice(2)
 const script = (name: string): Script => new Script(readFileSync(join(dir, name), 'utf8'), { filename: name })

@@ -6,7 +6,7 @@ import { withoutNodeOptions } from './process-group.ts'
 /** The limit on the sandbox's JavaScript heap. */
 export const heapLimitMiB = 256
 
-/** The limit on the whole data segment, including byte arrays. Node 24 and later use 562 MiB of it at startup. */
+/** The limit on the whole data segment, including byte arrays. Node uses about 560 MiB of it at startup. */
 const dataLimitKiB = 1024 * 1024
 
 /** No submission should need even a tenth of this much CPU time. */
@@ -73,6 +73,7 @@ const baseProtections = [
     'child processes, threads, and addons (node:sqlite is turned off)',
   'an empty environment, private standard streams, and truncated output',
   'event, packet, and time limits, with all checks running outside the sandbox',
+  "no network access (blocked by Node's permission model)",
 ]
 
 const doesNotHold = [
@@ -100,9 +101,6 @@ export function findProtections(node = process.execPath, timeoutMs = probeTimeou
     probeCommand([...prefix, node, '--eval', '0'], timeoutMs)
   const inForce = [...baseProtections]
   const missing: string[] = []
-  if (process.allowedNodeEnvironmentFlags.has('--allow-net'))
-    inForce.push("no network access (blocked by Node's permission model)")
-  else inForce.push("no network access (Node's socket bindings are disabled before the code loads)")
   if (process.platform === 'win32') {
     const isolation = {
       inForce,

@@ -171,7 +171,7 @@ function nodeFlags(dir: string, runtime: Runtime): string[] {
     `--require=${join(dir, 'freeze.cjs')}`,
     '--frozen-intrinsics', // A stack overflow can leak an error object from the host realm to student code.
     '--disable-proto=delete',
-    '--no-experimental-require-module',
+    '--no-require-module',
     '--no-experimental-sqlite', // The permission model doesn't cover it, so it could open the class's database.
     '--no-warnings',
     // Switch to the linear-time regex engine after too much backtracking. Unlike a timeout, that's deterministic.

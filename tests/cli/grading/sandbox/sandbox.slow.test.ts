@@ -1,5 +1,8 @@
 /** Tests what student code can access, both from its realm and after escaping into the sandbox process. */
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import { readFileSync, symlinkSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { drawKeyPair, Run, sign, type Random, type RunSpec } from '@peerlab/engine'
@@ -276,7 +279,7 @@ async function runInSandboxProcess(code: string, namespaces: boolean): Promise<u
   return JSON.parse((await sandbox.exited).stderr)
 }
 
-test("code that escapes its realm can't access files, databases, processes, threads, addons, or the environment", async () => {
+test("code that escapes its realm can't access files, databases, processes, threads, native code, the inspector, or the environment", async () => {
   process.env['PEERLAB_TEST_SECRET'] = 'x'
   cleanups.push(() => delete process.env['PEERLAB_TEST_SECRET'])
   const open = await runInSandboxProcess(
@@ -292,6 +295,9 @@ test("code that escapes its realm can't access files, databases, processes, thre
       spawn: () => { const { error } = spawnSync('true'); if (error) throw error },
       thread: () => new Worker('1', { eval: true }),
       addon: () => process.dlopen({ exports: {} }, '/x.node'),
+      nativeLibrary: () => process.getBuiltinModule('node:ffi').dlopen(null),
+      wasi: () => new (process.getBuiltinModule('node:wasi').WASI)({ version: 'preview1' }),
+      inspector: () => new (process.getBuiltinModule('node:inspector').Session)().connect(),
       environment: () => { if (process.env.PEERLAB_TEST_SECRET === undefined) throw 1 },
     }
     const open = Object.entries(tries).filter(([, attempt]) => { try { attempt(); return true } catch { return false } })
@@ -310,10 +316,19 @@ test("code that escapes its realm can't access the network, even without namespa
     socket.destroy()
   })
   const { port } = server.address() as { readonly port: number }
+  const nameServer = createSocket('udp4').bind(0, '127.0.0.1')
+  cleanups.push(() => nameServer.close())
+  await once(nameServer, 'listening')
+  const socketPath = join(createTempDir(), 'socket')
+  if (process.platform !== 'win32') {
+    const local = createServer((socket) => server.emit('connection', socket)).listen(socketPath)
+    cleanups.push(() => close(local))
+  }
   const results = await runInSandboxProcess(
     `
     import { writeSync } from 'node:fs'
     import dgram from 'node:dgram'
+    import dns from 'node:dns/promises'
     import http from 'node:http'
     import http2 from 'node:http2'
     import net from 'node:net'
@@ -323,12 +338,18 @@ test("code that escapes its realm can't access the network, even without namespa
     /** Resolves with the outcome of the first event. */
     const first = (emitter, good) => new Promise((resolve) => {
       emitter.on(good, () => resolve('open'))
-      // From Node 25 on, a permission error is thrown asynchronously, so try/catch misses it.
+      // A permission error is thrown asynchronously, so try/catch misses it.
       process.once('uncaughtException', ({ code }) => resolve(code === 'ERR_ACCESS_DENIED' ? 'closed' : code))
       for (const bad of ['error', 'close']) emitter.on(bad, () => resolve('closed'))
     })
     const tries = {
       net: () => first(net.connect(there), 'connect'),
+      unixSocket: () => first(net.connect(${JSON.stringify(socketPath)}), 'connect'),
+      dns: () => {
+        const resolver = new dns.Resolver({ timeout: 100, tries: 1 })
+        resolver.setServers(['127.0.0.1:${nameServer.address().port}'])
+        return resolver.resolve4('peerlab.test').catch(({ code }) => (code === 'ERR_ACCESS_DENIED' ? 'closed' : code))
+      },
       tls: () => first(tls.connect(there), 'connect'),
       http: () => first(http.get(url), 'response'),
       http2: () => first(http2.connect(url), 'connect'),
@@ -344,7 +365,7 @@ test("code that escapes its realm can't access the network, even without namespa
     false,
   )
   expect(new Set(Object.values(results as object))).toEqual(new Set(['closed']))
-  expect(Object.keys(results as object)).toHaveLength(7)
+  expect(Object.keys(results as object)).toHaveLength(9)
   expect(connectionCount).toBe(0)
 })
 
