@@ -28,7 +28,7 @@ export function decodeText(bytes: Uint8Array, fallbackEncoding?: string): Decode
     return { text: new TextDecoder('utf-8', { fatal: true }).decode(bytes) }
   } catch {
     if (fallbackEncoding !== undefined)
-      return { text: decodeWith(new TextDecoder(fallbackEncoding), bytes), encoding: fallbackEncoding }
+      return { text: new TextDecoder(fallbackEncoding).decode(bytes), encoding: fallbackEncoding }
     return { text: decodeMixed(bytes), encoding: defaultCodePage }
   }
 }
@@ -54,17 +54,10 @@ const nonAsciiBytes = /((?:[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf
 function decodeMixed(bytes: Uint8Array): string {
   const utf8Decoder = new TextDecoder()
   const legacyDecoder = new TextDecoder(defaultCodePage)
-  return bytesAsCharacters(bytes).replace(nonAsciiBytes, (sequence, isUtf8?: string) =>
-    decodeWith(
-      isUtf8 === undefined ? legacyDecoder : utf8Decoder,
-      Uint8Array.from(sequence, (character) => character.charCodeAt(0)),
-    ),
-  )
-}
-
-/** Unless it's streaming, Node 22.13 decodes windows-1252 as Latin-1, which lacks characters such as ’, €, and Š. */
-function decodeWith(decoder: InstanceType<typeof TextDecoder>, bytes: Uint8Array): string {
-  return decoder.decode(bytes, { stream: decoder.encoding === 'windows-1252' })
+  return bytesAsCharacters(bytes).replace(nonAsciiBytes, (sequence, isUtf8?: string) => {
+    const decoder = isUtf8 === undefined ? legacyDecoder : utf8Decoder
+    return decoder.decode(Uint8Array.from(sequence, (character) => character.charCodeAt(0)))
+  })
 }
 
 /** Converts in chunks, because a function call is limited to some tens of thousands of arguments. */

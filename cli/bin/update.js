@@ -5,7 +5,7 @@
  * We never write to such a file, and we replace the others atomically, so an interruption can't lose work or damage this
  * script. The next run recognizes the new files by their content, and finishes the update.
  *
- * A clone that doesn't have this script yet pipes it from `git show` into the system's Node, so it must be plain ASCII
+ * A clone that doesn't have this script yet pipes it from `git show` into Node, so it must be plain ASCII
  * JavaScript that imports only Node's modules.
  */
 import { spawnSync } from 'node:child_process'
@@ -22,7 +22,6 @@ const runDir = `${runsDir}/${process.pid}-${Date.now()}`
 const studentFile = /^labs\/(?:[^/]+\/(?!contract\/|manifest\.json$)|.*\.test\.ts$)|^\.vscode\//
 /** Git's status letter for a deleted file, which we also use in place of its blob ID. */
 const deleted = 'D'
-const packageLock = 'package-lock.json'
 const lockTimeoutMs = 1500
 const lockPollIntervalMs = 100
 
@@ -137,11 +136,9 @@ function update(upstream, wasKilled) {
   )
 
   const changed = listChanges(base, upstream)
-  const isNpmRewrite = changed.includes(packageLock) && hasSameLockedPackages(base, upstream)
-  const isOwn = (path) => path !== packageLock || !isNpmRewrite
-  const committed = listChanges(base, 'HEAD').filter(isOwn)
+  const committed = listChanges(base, 'HEAD')
   const { staged, edited, leftovers } = inspectChanges(versions, wasKilled)
-  const own = new Set([...committed, ...staged, ...edited].filter(isOwn))
+  const own = new Set([...committed, ...staged, ...edited])
   const overlapping = changed.filter((path) => own.has(path))
   const outdated = new Set([...listChanges(upstream), ...edited])
   const kept = overlapping.filter((path) => outdated.has(path))
@@ -209,19 +206,6 @@ function isHalfWritten(path, wasInterrupted) {
   if (!fs.readFileSync(incoming(path), 'latin1').startsWith(text)) return false
   const endsMidLine = !text.endsWith('\n')
   return studentFile.test(path) ? wasInterrupted && endsMidLine : wasInterrupted || endsMidLine
-}
-
-/** Whether the committed, staged, and working lock files are all ours, but for the `libc` fields that npm 10 removes. */
-function hasSameLockedPackages(base, upstream) {
-  const normalize = (text) => JSON.stringify(JSON.parse(text), (key, value) => (key === 'libc' ? undefined : value))
-  const lockAt = (commit) => normalize(git(['show', `${commit}:${packageLock}`]))
-  try {
-    const ours = [lockAt(base), lockAt(upstream)]
-    const local = [lockAt('HEAD'), lockAt(''), normalize(fs.readFileSync(packageLock, 'utf8'))]
-    return local.every((lock) => ours.includes(lock))
-  } catch {
-    return false // One of them is missing, or isn't JSON.
-  }
 }
 
 function requireStudentFiles(paths, base) {

@@ -18,7 +18,7 @@ const part: BuildTarget = { name: 'engine', sources: ['engine', 'node_modules/.p
  */
 export function loadBuiltEngine(): void {
   let folder: string | undefined
-  // registerHooks requires Node 22.15.
+  // Bun lacks registerHooks, and has to get far enough to say which commands need Node.
   nodeModule.registerHooks?.({
     resolve(specifier, context, next) {
       const entry = engineEntries[specifier]

@@ -6,10 +6,7 @@ import { sniff, type ByteSink } from './byte-sink.ts'
 export type ZstdDecompressor = (bytes: Uint8Array) => Uint8Array
 
 export interface DecompressOptions {
-  /**
-   * Browsers and Node versions before 22.15 have no zstd support, so the caller supplies a decompressor if one is
-   * available.
-   */
+  /** Browsers have no zstd support, so the caller supplies a decompressor if it has one. */
   readonly zstd: ZstdDecompressor | undefined
   readonly onCompression: (name: 'gzip' | 'zstd') => void
   /** Called at most once, with a phrase that completes "The file …". The output up to that point remains valid. */
@@ -76,7 +73,7 @@ function newChecksum(): ZipPassThrough {
 function unzstd(output: ByteSink, { zstd, onCompression, onProblem }: DecompressOptions): ByteSink {
   onCompression('zstd')
   if (zstd === undefined) {
-    onProblem('is compressed with zstd, which only "peerlab trace" on Node 22.15 or newer can read (run unzstd first)')
+    onProblem('is compressed with zstd, which only "peerlab trace" can read (run unzstd first)')
     return { write() {}, end() {} }
   }
   const chunks: Uint8Array[] = []

@@ -104,8 +104,6 @@ export class ClassState {
   readonly #onBackup: OpenOptions['onBackup']
   /** A class in class state 1 or 2. Reading leaves its database as it is, and the first write converts it. */
   #old: OldClass | undefined
-  /** We track this ourselves, because the database's `isOpen` property requires Node 22.15. */
-  #isOpen = true
 
   private constructor(database: DatabaseSync, path: string, directory: string, onBackup: OpenOptions['onBackup']) {
     this.#database = database
@@ -209,8 +207,7 @@ export class ClassState {
   }
 
   close(): void {
-    if (this.#isOpen) this.#database.close()
-    this.#isOpen = false
+    if (this.#database.isOpen) this.#database.close()
   }
 
   #setTerm(term: StoredTerm): void {

@@ -1,6 +1,6 @@
 import { createReadStream, globSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import zlib from 'node:zlib'
+import { zstdDecompressSync } from 'node:zlib'
 import { entriesIn } from '../../../shared/list-files.ts'
 import { TraceProblem, type PubsubTrace } from '../../../recording/traces/pubsub-trace.ts'
 import { readPubsubTrace } from '../../../recording/traces/read-pubsub-trace.ts'
@@ -24,8 +24,7 @@ export async function readTraces(paths: readonly string[], onProgress?: () => vo
     chunks: () => createReadStream(name, { highWaterMark: chunkLength }),
   }))
   try {
-    // This function is undefined before Node 22.15, where a named import of it would crash.
-    return await readPubsubTrace(files, { zstd: zlib.zstdDecompressSync, onProgress })
+    return await readPubsubTrace(files, { zstd: zstdDecompressSync, onProgress })
   } catch (error) {
     if (!(error instanceof TraceProblem)) throw error
     throw new UsageError(

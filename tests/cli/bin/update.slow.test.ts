@@ -56,21 +56,6 @@ describe.each([
     expect(existsSync(join(clone, untouched))).toBe(false)
   })
 
-  it.each([
-    ['replaces a lock file that only lacks its libc fields', '{"a":{}}', 0, '{"b":{}}'],
-    ["keeps a lock file with the user's own dependency", '{"a":{},"mine":{}}', 3, '{"a":{},"mine":{}}'],
-  ])('%s', (_title, local, exitCode, expected) => {
-    write(origin, 'package-lock.json', '{"a":{"libc":["musl"]}}')
-    commit(origin)
-    update()
-    write(clone, 'package-lock.json', local)
-    save()
-    write(origin, 'package-lock.json', '{"b":{}}')
-    commit(origin)
-    expect(update().status).toBe(exitCode)
-    expect(read('package-lock.json')).toBe(expected)
-  })
-
   it('changes nothing if a course file has changed on both sides', () => {
     write(clone, checks, 'my checks')
     save()
