@@ -92,7 +92,8 @@ test('posts each line that has text, and keeps running when stdin ends', () => {
 
 test.each([false, true])('in a terminal, shows the head in a prompt, unless --json is set (%s)', (isJson) => {
   const stdin = mockStream('stdin', true)
-  const stdout = mockStream('stdout', true)
+  // With an encoding, read() returns every chunk at once.
+  const stdout = mockStream('stdout', true).setEncoding('utf8')
   const { screen, out } = open(isJson)
   const onInterrupt = vi.fn()
   screen.open(vi.fn(), onInterrupt)
@@ -100,7 +101,7 @@ test.each([false, true])('in a terminal, shows the head in a prompt, unless --js
   screen.line('notice')
   stdin.emit('data', '\u0003')
   screen.close()
-  expect(stdout.read()?.toString()).toEqual(isJson ? undefined : expect.stringContaining('at height 10, 1 peer > '))
+  expect(stdout.read()).toEqual(isJson ? null : expect.stringContaining('at height 10, 1 peer > '))
   expect(out.join()).not.toContain('Head:')
   expect(onInterrupt).toHaveBeenCalledTimes(isJson ? 0 : 1)
 })
