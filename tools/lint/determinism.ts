@@ -38,6 +38,7 @@ export function determinism(layer: 'engine' | 'lab'): Bans {
       {
         globals: toRestrictedGlobals({
           Date: `${wallClock} Use ${now}, the simulated time in milliseconds.`,
+          Temporal: `${wallClock} Use ${now}, the simulated time in milliseconds.`,
           performance: `${wallClock} Use ${now}, the simulated time in milliseconds.`,
           setTimeout: timers,
           setInterval: timers,

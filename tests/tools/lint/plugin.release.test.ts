@@ -22,6 +22,7 @@ describe('determinism rules', () => {
     ["Math['random']()", 'host.random'],
     ['Date.now()', 'host.now'],
     ['new Date()', 'host.now'],
+    ['Temporal.Now.instant()', 'host.now'],
     ['performance.now()', 'host.now'],
     ['globalThis.Date.now()', 'Pass the value as an option'],
     ['setTimeout(f, 1)', 'host.setTimer'],
