@@ -1,5 +1,3 @@
-import { nodeBase64, type Base64Codec } from './base64.ts'
-
 /**
  * The key that tags values that JSON can't represent. If a real key starts with this tag, we escape it by prepending
  * the tag again.
@@ -7,9 +5,22 @@ import { nodeBase64, type Base64Codec } from './base64.ts'
 const tag = '~'
 const minusZero = '-0'
 
+/** Unpadded base64url is the fastest for JSON, because no character needs escaping. */
+const base64url = { alphabet: 'base64url', omitPadding: true }
+
+/** Our types stop at ES2024, because that's what browsers have. A subclass can't override a method that's called this way. */
+const base64 = Uint8Array as unknown as {
+  readonly prototype: { toBase64(this: Uint8Array, options: object): string }
+  fromBase64(text: string, options: object): Uint8Array
+}
+
+type Encode = (bytes: Uint8Array) => string
+
+const toBase64: Encode = (bytes) => base64.prototype.toBase64.call(bytes, base64url)
+
 /** Serializes plain data as one line of JSON, with tags for byte arrays and -0. */
-export function serialize(data: unknown, base64 = nodeBase64): string {
-  return JSON.stringify(needsTags(data) ? addTags(data, base64) : data)
+export function serialize(data: unknown, encode = toBase64): string {
+  return JSON.stringify(needsTags(data) ? addTags(data, encode) : data)
 }
 
 /** The length of {@link serialize}'s result, without the cost of encoding any bytes. */
@@ -19,13 +30,13 @@ export function serializedLength(data: unknown): number {
     encodedChars += Math.ceil((4 * length) / 3)
     return ''
   }
-  return serialize(data, { ...nodeBase64, encode }).length + encodedChars
+  return serialize(data, encode).length + encodedChars
 }
 
 /** The inverse of {@link serialize}. The input is untrusted, so callers must handle an exception for malformed text. */
-export function deserialize(text: string, base64 = nodeBase64): unknown {
+export function deserialize(text: string): unknown {
   const data: unknown = JSON.parse(text)
-  return text.includes(`"${tag}`) ? removeTags(data, base64) : data
+  return text.includes(`"${tag}`) ? removeTags(data) : data
 }
 
 // A JSON replacer and reviver would be simpler, but several times slower. This code shares a realm with the submission,
@@ -43,28 +54,27 @@ function needsTags(value: unknown): boolean {
   return false
 }
 
-function addTags(value: unknown, base64: Base64Codec): unknown {
+function addTags(value: unknown, encode: Encode): unknown {
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? { [tag]: minusZero } : value
-  if (value instanceof Uint8Array) return { [tag]: base64.encode(value) }
-  return mapFields(value, addTags, escapeKey, base64)
+  if (value instanceof Uint8Array) return { [tag]: encode(value) }
+  return mapFields(value, (field) => addTags(field, encode), escapeKey)
 }
 
-function removeTags(value: unknown, base64: Base64Codec): unknown {
+function removeTags(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
-  if (!Object.hasOwn(value, tag) || Object.keys(value).length > 1)
-    return mapFields(value, removeTags, unescapeKey, base64)
+  if (!Object.hasOwn(value, tag) || Object.keys(value).length > 1) return mapFields(value, removeTags, unescapeKey)
   const field = (value as { readonly [tag]: string })[tag]
-  return field === minusZero ? -0 : base64.decode(field)
+  return field === minusZero ? -0 : base64.fromBase64(field, base64url)
 }
 
 /**
  * Converts each element or field, and renames keys that start with the tag. Returns the same object if nothing changes.
  */
-function mapFields(value: object, convert: typeof addTags, rename: typeof escapeKey, base64: Base64Codec): unknown {
+function mapFields(value: object, convert: typeof removeTags, rename: typeof escapeKey): unknown {
   if (Array.isArray(value)) {
     let items: unknown[] | undefined
     for (let i = 0; i < value.length; i++) {
-      const item = convert(value[i], base64)
+      const item = convert(value[i])
       if (item !== value[i]) (items ??= value.with(i, item))[i] = item
     }
     return items ?? value
@@ -74,7 +84,7 @@ function mapFields(value: object, convert: typeof addTags, rename: typeof escape
   let changed: Record<string, unknown> | undefined
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]!
-    const field = convert(fields[key], base64)
+    const field = convert(fields[key])
     if (field !== fields[key]) (changed ??= { ...fields })[key] = field
   }
   return keys.some(startsWithTag) ? renameKeys(changed ?? fields, rename) : (changed ?? fields)

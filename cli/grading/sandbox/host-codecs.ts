@@ -1,23 +1,15 @@
 /**
- * Conversions between bytes and text that the sandbox process provides to its realms. A realm has neither `Buffer` nor
- * `TextDecoder`, and a JavaScript implementation would run many times slower in each new realm until V8 optimized it.
+ * Conversions between bytes and text that the sandbox process provides to its realms. A realm has no `TextDecoder`,
+ * and a JavaScript implementation would run many times slower in each new realm until V8 optimized it.
  *
  * These functions are stateless, return only primitives, and access a realm's arrays through V8's internal slots. That
  * way they never run the realm's code or leak an object from the host process.
  */
 import { isUint8Array } from 'node:util/types'
-import { nodeBase64 } from '../../../compiler/runtime/base64.ts'
 
 export type HostCodecs = typeof hostCodecs
 
 export const hostCodecs = Object.freeze({
-  encodeBase64: (bytes: Uint8Array): string => nodeBase64.encode(requireBytes(bytes)),
-
-  /** @param into An array that's large enough for the decoded bytes. */
-  decodeBase64(base64: string, into: Uint8Array): void {
-    Uint8Array.prototype.set.call(requireBytes(into), nodeBase64.decode(requireText(base64)))
-  },
-
   /** Writes as many whole characters as fit, and returns the number of bytes. */
   encodeText: (text: string, into: Uint8Array): number =>
     new TextEncoder().encodeInto(requireText(text), requireBytes(into)).written,

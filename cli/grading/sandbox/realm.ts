@@ -6,7 +6,6 @@
  */
 import type { Data } from '@peerlab/engine'
 import { explainMissingGlobal, LocalSubject, type NodeEvent, type NodeSetup } from '@peerlab/engine/judging'
-import { allocateDecoded, type Base64Codec } from '../../../compiler/runtime/base64.ts'
 import { endCall, meter, prepareRealm } from '../../../compiler/runtime/call-meter.ts'
 import { deserialize, serialize } from '../../../compiler/runtime/serialize.ts'
 import type { HostCodecs } from './host-codecs.ts'
@@ -20,15 +19,6 @@ export function begin(codecs: HostCodecs, stepLimit = Infinity): typeof handle {
   meter.maxSteps = Math.min(meter.maxSteps, stepLimit)
   hostCodecs = codecs
   return handle
-}
-
-const base64: Base64Codec = {
-  encode: (bytes) => callHost((host) => host.encodeBase64(bytes)),
-  decode(text) {
-    const bytes = allocateDecoded(text)
-    callHost((host) => host.decodeBase64(text, bytes))
-    return bytes
-  },
 }
 
 /** An exception from the host process belongs to the host's realm, so we must not let student code catch it. */
@@ -58,7 +48,7 @@ function handle(operation: string, text: string, thrown?: unknown): string {
 function serializeResponse(response: { steps?: number; printed?: string }): string {
   response.steps = meter.steps
   if (meter.printed !== '') response.printed = meter.printed
-  return serialize(response, base64)
+  return serialize(response)
 }
 
 function execute(operation: string, text: string, thrown: unknown): object {
@@ -71,10 +61,10 @@ function execute(operation: string, text: string, thrown: unknown): object {
     case 'threw':
       return errorResponse(toFailure(thrown))
     case 'create':
-      return subject!.create(deserialize(text, base64) as NodeSetup)
+      return subject!.create(deserialize(text) as NodeSetup)
     case 'deliver': {
       // Array destructuring would use an iterator. See lockBuiltins.
-      const { 0: node, 1: event } = deserialize(text, base64) as [number, NodeEvent]
+      const { 0: node, 1: event } = deserialize(text) as [number, NodeEvent]
       return subject!.deliver(node, event)
     }
     case 'remove':
@@ -85,7 +75,7 @@ function execute(operation: string, text: string, thrown: unknown): object {
     case 'measure':
       return { ok: true, value: subject!.measure(Number(text)) ?? null }
     case 'call': {
-      const { 0: name, 1: args } = deserialize(text, base64) as [string, readonly Data[]]
+      const { 0: name, 1: args } = deserialize(text) as [string, readonly Data[]]
       return subject!.call(name, args)
     }
     default:

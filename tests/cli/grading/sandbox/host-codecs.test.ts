@@ -18,8 +18,6 @@ test('encodes and decodes an array without calling its getters', () => {
   const calledGetters: PropertyKey[] = []
   for (const key of ['length', 'byteLength', 'byteOffset', 'buffer', 'constructor', 'valueOf', 'set', Symbol.iterator])
     Object.defineProperty(bytes, key, { get: () => void calledGetters.push(key) })
-  hostCodecs.decodeBase64('AQID', bytes)
-  expect(hostCodecs.encodeBase64(bytes)).toBe('AQID')
   expect(hostCodecs.encodeText('abc', bytes)).toBe(3)
   expect(hostCodecs.decodeText(bytes, 'utf-8', false, false, false)).toBe('abc')
   expect(calledGetters).toEqual([])
@@ -29,6 +27,6 @@ test.each([
   ['a proxy', new Proxy(new Uint8Array(3), {})],
   ['a plain array', [1, 2, 3]],
 ])('rejects %s, which could run code from the realm', (_, value) => {
-  expect(() => hostCodecs.encodeBase64(value as Uint8Array)).toThrow('bytes must be a Uint8Array')
-  expect(() => hostCodecs.decodeBase64('AQID', value as Uint8Array)).toThrow('bytes must be a Uint8Array')
+  expect(() => hostCodecs.encodeText('a', value as Uint8Array)).toThrow('bytes must be a Uint8Array')
+  expect(hostCodecs.decodeText(value as Uint8Array, 'utf-8', false, false, false)).toBeUndefined()
 })

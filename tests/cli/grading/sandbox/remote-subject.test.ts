@@ -115,7 +115,7 @@ test("rejects an effect that's valid JSON but not plain data", () => {
     ['[1,1e999]', 'effect 0.detail[1] is Infinity'],
     ['{"a":-1e999}', 'effect 0.detail.a is -Infinity'],
     ['{"__proto__":1}', 'has a key named __proto__'],
-    ['{"\\u005f_proto__":1,"bytes":{"~":"a"}}', 'has a key named __proto__'],
+    ['{"\\u005f_proto__":1,"bytes":{"~":"aa"}}', 'has a key named __proto__'],
     [nested(maxDepth), 'is nested deeper'],
     [`"${'x'.repeat(maxDataSize)}"`, 'exceeds the total size limit'],
   ] as const)
