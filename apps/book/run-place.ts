@@ -3,7 +3,7 @@ import { labEntry } from '../../stage/protocol/messages.ts'
 import type { LabCode } from '../../ui/labs/code/messages.ts'
 import { compileForPlayer, sandboxes } from '../../ui/labs/code/browser-runs.ts'
 import { workStore } from '../../ui/labs/code/work-store.ts'
-import { withStarter } from '../../ui/labs/code/work.ts'
+import { allFiles, withStarter } from '../../ui/labs/code/work.ts'
 import { requireLoaded } from '../../ui/player/require-loaded.ts'
 import type { SandboxedWorker } from '../../ui/sandbox/sandboxed-worker.ts'
 import { room } from '../../ui/room/room-state.ts'
@@ -37,7 +37,7 @@ function watchLab(lab: string): void {
 async function compileSavedCode(id: string): Promise<LabCode> {
   const { labs } = await requireLoaded(import('../../ui/labs/code/labs.ts'))
   const lab = labs.find((each) => each.id === id)!
-  return compileForPlayer(lab, withStarter(workStore.read(id), lab.starter).files)
+  return compileForPlayer(lab, allFiles(withStarter(workStore.read(id), lab.starter)), labAddress(id))
 }
 
 export const wayOut = (): string => strings.checkLabHint

@@ -5,7 +5,6 @@ import { progressPlugin } from '../../shared/build-progress.ts'
 import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
 import { readmePlugin } from '../../ui/labs/code/readme-plugin.ts'
 import { startersPlugin } from '../../ui/labs/code/starters-plugin.ts'
-import { gzipPlugin } from '../../ui/build/gzip-plugin.ts'
 import { scriptPlugin } from '../../ui/sandbox/script-plugin.ts'
 import { chaptersPlugin } from './build/chapters-plugin.ts'
 import { pagesPlugin } from './build/pages-plugin.ts'
@@ -29,7 +28,6 @@ function sharedConfig(stills: Parameters<typeof chaptersPlugin>[0]): InlineConfi
       entryPointsPlugin(),
       readmePlugin(),
       startersPlugin(),
-      gzipPlugin(),
       scriptPlugin(),
     ],
     resolve: {

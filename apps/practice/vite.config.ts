@@ -3,8 +3,8 @@ import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'vite'
 import { progressPlugin } from '../../shared/build-progress.ts'
 import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
-import { gzipPlugin } from '../../ui/build/gzip-plugin.ts'
 import { scriptPlugin } from '../../ui/sandbox/script-plugin.ts'
+import { esbuildPlugin } from './build/esbuild-plugin.ts'
 import { hostApiPlugin } from './build/host-api-plugin.ts'
 import { languagePlugin } from './editor/language/plugin.ts'
 import { onePagePlugin } from './build/one-page-plugin.ts'
@@ -26,7 +26,7 @@ export default defineConfig({
     hintsPlugin(),
     startersPlugin(),
     hostApiPlugin(),
-    gzipPlugin({ isInPage: true }),
+    esbuildPlugin(),
     scriptPlugin({ isInPage: true }),
     languagePlugin(),
     onePagePlugin(),

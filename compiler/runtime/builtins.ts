@@ -22,7 +22,10 @@ export function listBuiltins(realm: typeof globalThis): (readonly [name: string,
   const names = Object.getOwnPropertyNames(realm).filter((name) => /^[A-Z]/.test(name))
   const globals = names.map((name): [string, unknown] => [name, Reflect.get(realm, name)])
   globals.push(['TypedArray', Object.getPrototypeOf(realm.Uint8Array)])
-  const prototypes = globals.map(([name, value]): [string, unknown] => [`${name}.prototype`, Object(value).prototype])
+  const prototypes = globals.map(([name, value]): [string, unknown] => [
+    `${name}.prototype`,
+    Reflect.get(Object(value) as object, 'prototype'),
+  ])
   // Firefox keeps `stack` on `Error.prototype`.
   return [...globals, ...prototypes].filter(
     (entry): entry is [string, object] => Object(entry[1]) === entry[1] && entry[0] !== 'Error.prototype',

@@ -3,7 +3,9 @@ import { computed, onMounted, onScopeDispose, ref, shallowRef, watch, type Ref }
 import { gossipLab, hopMs, specOf, type DrawnRun } from '../../recording/drawn-run.ts'
 import { labEntry } from '../../stage/protocol/messages.ts'
 import { compileForPlayer, sandboxes } from '../labs/code/browser-runs.ts'
+import { labAddress } from '../player/run-place.ts'
 import { workStore } from '../labs/code/work-store.ts'
+import { allFiles } from '../labs/code/work.ts'
 import { takeWorker, type RunWorker } from '../player/idle-worker.ts'
 import { RunClient, Superseded } from '../player/run-client.ts'
 import { useClock } from '../player/use-clock.ts'
@@ -113,6 +115,6 @@ export function useDrawnRun(run: Readonly<Ref<DrawnRun>>, isActive: Ref<boolean>
 function takeWorkerWithSavedCode(lab: string | undefined): RunWorker {
   const work = lab === undefined || isServed ? undefined : workStore.read(lab)
   if (work === undefined) return takeWorker(lab)
-  const compiled = compileForPlayer(gossipManifest, work.files)
+  const compiled = compileForPlayer(gossipManifest, allFiles(work), labAddress(gossipLab))
   return { worker: sandboxes.take(compiled), lab, isReady: false }
 }

@@ -8,7 +8,6 @@ import type { LabCode } from '../../../ui/labs/code/messages.ts'
 import { gradeInWorker } from '../checks/grade-in-worker.ts'
 import { useWorkerAnswer } from '../checks/use-worker-answer.ts'
 import { explainFinding, type Failure } from '../failure/failure.ts'
-import { strings } from '../strings.ts'
 import type { LabWork } from '../use-work.ts'
 
 export type Search = ReturnType<typeof useSearch>

@@ -35,8 +35,12 @@ export class MeteredSubject implements Subject {
 
   constructor({ ask, sourceMap, onPrint = () => undefined }: MeteredOptions) {
     const usage = {
-      addResponse: (chars: number) => void (this.#outputChars += chars),
-      addSteps: (steps: number) => void (this.#steps += steps),
+      addResponse: (chars: number) => {
+        this.#outputChars += chars
+      },
+      addSteps: (steps: number) => {
+        this.#steps += steps
+      },
       addOverwrite: () => undefined,
     }
     this.#subject = new RemoteSubject({ callSandbox: ask, sourceMap, onPrint, usage })

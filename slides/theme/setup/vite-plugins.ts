@@ -6,7 +6,6 @@ import { firstSlidePlugin } from '../plugins/first-slide-plugin.ts'
 import { mathFontsPlugin } from '../plugins/math-fonts-plugin.ts'
 import { notesPlugin } from '../plugins/notes-plugin.ts'
 import { quotedPathsPlugin } from '../plugins/quoted-paths-plugin.ts'
-import { gzipPlugin } from '../../../ui/build/gzip-plugin.ts'
 import { scriptPlugin } from '../../../ui/sandbox/script-plugin.ts'
 import { slideSourcesPlugin } from '../plugins/slide-sources-plugin.ts'
 import { stagePlugin } from '../plugins/stage-plugin.ts'
@@ -20,7 +19,6 @@ export default defineVitePluginsSetup(({ data }) => [
   cursorPlugin(),
   mathFontsPlugin(),
   quotedPathsPlugin(project),
-  gzipPlugin(),
   scriptPlugin(),
   slideSourcesPlugin(data.slides),
 ])

@@ -4,7 +4,6 @@ import { expect, test, vi } from 'vitest'
 import { strings } from '../../../apps/practice/strings.ts'
 import { mockModules } from '../../ui/support/mock-modules.ts'
 import { captureDownloads, pass } from '../../ui/support/page.ts'
-import { mockCompiler } from '../../ui/support/practice.ts'
 
 class Sandboxes {
   take = (request: object): object => request
@@ -41,7 +40,6 @@ test.each([
 })
 
 test('downloads a lab with its challenge as a ZIP archive, and revokes the object URL after 10 seconds', async () => {
-  mockCompiler()
   const downloads = captureDownloads()
   const revoke = vi.spyOn(URL, 'revokeObjectURL').mockReturnValue()
   const labs = [{ id: 'one' }, { id: 'one-challenge', challengeOf: 'one', starter: { 'b.ts': '' } }]

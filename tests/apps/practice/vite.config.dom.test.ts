@@ -29,7 +29,7 @@ test("the practice site builds to a single file, with local stubs in place of th
         'peerlab:hints',
         'peerlab:starters',
         'peerlab:host-api',
-        'peerlab:gzip',
+        'peerlab:esbuild',
       ),
       { isInPage: true },
       ...named('peerlab:language', 'peerlab:one-page', 'peerlab:progress'),
@@ -99,7 +99,7 @@ test("registers all of our plugins with Slidev, using PEERLAB_WORKSPACE for labs
       { workspace: workspace ?? root },
       ...others,
       { project: root },
-      ...named('peerlab:gzip', 'script', 'peerlab:slide-sources'),
+      ...named('script', 'peerlab:slide-sources'),
     ])
   }
 })

@@ -13,7 +13,7 @@ test.runIf(process.version.startsWith('v26.'))(
     delete realm.Object.prototype.__proto__ // The sandbox runs with --disable-proto.
     const namesOf = (object) => Object.getOwnPropertyNames(object).sort().join(' ')
     const list = [['globalThis', realm], ...listBuiltins(realm)].map(([name, object]) => [name, namesOf(object)])
-    const text = `${JSON.stringify(Object.fromEntries(list.sort()), null, 2)}\n`
+    const text = `${JSON.stringify(Object.fromEntries(list.sort(([a], [b]) => (a < b ? -1 : 1))), null, 2)}\n`
     await expect(text).toMatchFileSnapshot('../../../compiler/runtime/builtins.json')
   },
 )

@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { build } from 'vite'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { esbuildPlugin } from '../../../apps/practice/build/esbuild-plugin.ts'
 import { Grader } from '../../../cli/grading/grader.ts'
 import { mistakesOf, validDesignsOf } from '../../../cli/grading/lab/contract-of.ts'
 import { findManifest, readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { patchedSolution, solutionText } from '../../../cli/labs/starter/solution-text.ts'
 import { builtPractice } from '../../../cli/present/start/build-decks.ts'
 import { createContext } from '../../../cli/shared/context.ts'
-import { gzipPlugin } from '../../../ui/build/gzip-plugin.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
 import { scriptPlugin } from '../../../ui/sandbox/script-plugin.ts'
 import { writeFiles } from '../../cli/support/class.ts'
@@ -67,11 +67,13 @@ describe("the page's worker agrees with the grader", () => {
     const { output } = await build({
       configFile: false,
       logLevel: 'error',
-      plugins: [gzipPlugin(), scriptPlugin({ isInPage: true })],
+      plugins: [scriptPlugin({ isInPage: true })],
       build: { write: false, minify: false, rolldownOptions: { input, output: { codeSplitting: false } } },
     })
     browser = await launchBrowser({ isOptimizing: isRelease })
     page = await browser.newPage()
+    const [{ attrs, children }] = esbuildPlugin().transformIndexHtml()
+    await page.setContent(`<script type="${attrs.type}" id="${attrs.id}">${children}</script><body>`)
     await page.addScriptTag({ content: output[0].code, type: 'module' })
     await page.waitForFunction('globalThis.checkInPage')
   }, 300_000)

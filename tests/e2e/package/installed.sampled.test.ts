@@ -96,7 +96,7 @@ describe('Peerlab installed from its tarball', () => {
   let folder: string
 
   beforeAll(() => {
-    expect(statSync(packed).size).toBeLessThan(38e6)
+    expect(statSync(packed).size).toBeLessThan(48e6)
     folder = emptyFolder('Kurs #2, 100%, Übung 1')
     run(folder, 'npm', 'install', packed)
   })

@@ -1,7 +1,10 @@
 /** Tests drawing a network on the built site: in the playground, and over a slide. */
+import { join } from 'node:path'
 import { readLink, Run } from '@peerlab/engine'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, inject, test } from 'vitest'
+import { builtPractice } from '../../../cli/present/start/build-decks.ts'
+import { createContext } from '../../../cli/shared/context.ts'
 import { strings } from '../../../ui/drawing/strings.ts'
 import { workStorageKey } from '../../../ui/labs/code/work.ts'
 import { releaseTest } from '../../support/sample.ts'
@@ -102,6 +105,9 @@ releaseTest('blames the starter code for sending nothing, unless the publisher i
 
 test("stops a broadcast storm in the lab code that's saved in the browser", async () => {
   const page = await visitor.open('#/playground')
+  // The published site also has the practice page, which holds the compiler.
+  const path = join(await builtPractice(createContext([])), 'index.html')
+  await page.route('**/practice/', (route) => route.fulfill({ path }))
   const storm = `export class Gossip {
     constructor(private host) {}
     onCommand() { this.onMessage() }

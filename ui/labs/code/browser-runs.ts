@@ -13,10 +13,11 @@ export const sandboxes = new Sandboxes(() =>
 export async function compileForPlayer(
   lab: Pick<Manifest, 'id' | 'exports' | 'files'>,
   files: Files,
+  practiceUrl: string,
 ): Promise<LabCode> {
   const { Compiler } = await requireLoaded(import('./compiler.ts'))
   const name = lab.files[0]!
-  const compiler = new Compiler()
+  const compiler = new Compiler(practiceUrl)
   try {
     const { scripts, faults } = (await compiler.compile(files))!
     const [fault] = faults

@@ -20,6 +20,12 @@ export class Compiler {
   #worker: Worker | undefined
   #queue: Promise<unknown> = Promise.resolve()
   #latestFiles: Files | undefined
+  readonly #practiceUrl: string | undefined
+
+  /** @param practiceUrl Required on any page but that one. */
+  constructor(practiceUrl?: string) {
+    this.#practiceUrl = practiceUrl
+  }
 
   /** Resolves to undefined if a newer request superseded this one before it started. */
   compile(files: Files): Promise<Compiled | undefined> {
@@ -63,7 +69,7 @@ export class Compiler {
         startTimeout(0)
       }
       worker.onerror = () => resolve('workerFailed')
-      loadEsbuild().then(
+      loadEsbuild(this.#practiceUrl).then(
         (wasmModule) => worker.postMessage({ files, wasmModule } satisfies CompileRequest),
         () => resolve('workerFailed'),
       )

@@ -11,8 +11,9 @@ import { createTempDir } from '../../../support/temp-dir.ts'
 const defaultOf = (code: string | undefined): unknown => JSON.parse(code!.replace('export default ', ''))
 
 test('inlines the styles and, before any compressed data, the script, and escapes text that would close the script tag', () => {
-  const page =
-    '<a href="./index.html"><link href="./index.html"><script type="module" src="./a.js" defer></script><link rel="x" href="./a.css"><script type="application/gzip"></script></body>'
+  const links = '<a href="./index.html"><link href="./index.html">'
+  const end = '<script type="application/gzip"></script></body>'
+  const page = `${links}<script type="module" src="./a.js" defer></script><link rel="x" href="./a.css">${end}`
   const bundle = {
     'index.html': { type: 'asset' as const, source: page },
     'a-js': { type: 'asset' as const, source: 'not on the page' },
@@ -22,7 +23,7 @@ test('inlines the styles and, before any compressed data, the script, and escape
   onePagePlugin().generateBundle.handler({}, bundle)
   expect(Object.keys(bundle)).toEqual(['index.html', 'a-js'])
   expect(bundle['index.html'].source).toBe(
-    String.raw`<a href="./index.html"><link href="./index.html"><style>b{}</style><script type="module" async>say("\x3C/SCRIPT>\x3Cscript>\x3C!-- $& <b>")</script><script type="application/gzip"></script></body>`,
+    String.raw`${links}<style>b{}</style><script type="module" async>say("\x3C/SCRIPT>\x3Cscript>\x3C!-- $& <b>")</script>${end}`,
   )
   // A worker bundle has no index.html.
   expect(() => onePagePlugin().generateBundle.handler({}, {})).not.toThrow()

@@ -1,0 +1,2 @@
+/** The element of the practice page that holds esbuild. */
+export const esbuildElementId = 'peerlab-esbuild'
