@@ -17,7 +17,7 @@ interface Manifest {
 }
 
 /** The packages that building a module needs. The version is exact, because our theme patches Slidev's client. */
-export const deckDependencies = { '@slidev/cli': '53.3.0' } as const
+export const deckDependencies = { '@slidev/cli': '53.5.1' } as const
 
 /**
  * Creates or extends package.json so that the module can be published with `npm pack`. Existing entries are kept,

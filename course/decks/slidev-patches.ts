@@ -2,11 +2,11 @@
  * The changes to Slidev 53's client for which it has no extension point. Check each one when you upgrade Slidev.
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 interface Patch {
-  /** Paths in `@slidev/client`. */
+  /** Paths relative to `@slidev/client`. */
   readonly files: readonly string[]
   readonly reason: string
   readonly replacements: readonly (readonly [before: string | RegExp, after: string])[]
@@ -43,7 +43,7 @@ const editorPatches: readonly Patch[] = [
     replacements: [['<IconButton title="Edit notes"', '<IconButton v-if="false" title="Edit notes"']],
   },
   {
-    files: ['builtin/Monaco.vue'],
+    files: ['../addon-monaco/components/Monaco.vue'],
     reason: 'Ctrl+S in a {monaco-write} block would seem to save.',
     replacements: [["import.meta.hot.send('slidev:monaco-write'", `alert(${JSON.stringify(notSaved)}`]],
   },
@@ -140,12 +140,17 @@ export const patches: readonly Patch[] = [
     replacements: [['import {', "try { localStorage.getItem('') } catch { delete window.localStorage }\nimport {"]],
   },
   {
-    files: ['composables/useDrawings.ts'],
+    files: ['../addon-drawing/client/useDrawings.ts'],
     reason: "Slidev's windows share the pen through localStorage, which puts the presenter's toolbar on the projector.",
     replacements: [
       ["useLocalStorage('slidev-drawing-enabled', false)", 'ref(false)'],
       ["useLocalStorage('slidev-drawing-pinned', false)", 'ref(false)'],
     ],
+  },
+  {
+    files: ['../addon-drawing/global-top.vue'],
+    reason: "Our presenter view has its own place for the pen's toolbar.",
+    replacements: [['<DrawingControls v-if="', '<DrawingControls v-if="!$nav.isPresenter && ']],
   },
   {
     files: ['composables/useWakeLock.ts'],
@@ -186,36 +191,28 @@ export const patches: readonly Patch[] = [
   },
   {
     files: ['internals/QuickOverview.vue', 'pages/overview.vue'],
-    reason: "A thumbnail would show an empty demo, or give a self-paced visitor a later prediction's answer.",
+    reason: 'All thumbnails would mount at once, with empty demos and the answers to later predictions.',
     replacements: [
       ['import IconButton', `import SlideThumbnail from ${specifierOf('SlideThumbnail.vue')}\nimport IconButton`],
-      ['<SlideWrapper', '<SlideThumbnail :no="route.no"><SlideWrapper'],
-      ['<DrawingPreview', '</SlideThumbnail><DrawingPreview'],
+      [/<SlideWrapper/g, '<WhenSeen><SlideThumbnail :no="route.no"><SlideWrapper'],
+      [/<\/SlideContainer>/g, '</SlideThumbnail></WhenSeen></SlideContainer>'],
     ],
   },
   {
     files: ['internals/QuickOverview.vue'],
-    reason: "The slide grid mounts all slides at once, not just the visible ones, and doesn't open at the current one.",
+    reason:
+      'In the slide grid, Up and Down miscount the columns, and the slides after the current one are out of view.',
     replacements: [
-      ['currentOverviewPage.value = current', 'if (showOverview.value) currentOverviewPage.value = current'],
-      ['<SlideThumbnail', '<WhenSeen :is-first="route.no === currentOverviewPage"><SlideThumbnail'],
-      ['</SlideContainer>', '</WhenSeen></SlideContainer>'],
-    ],
-  },
-  {
-    files: ['internals/QuickOverview.vue'],
-    reason: "In the slide grid, a typed number doesn't select its slide, and Up and Down miscount the columns.",
-    replacements: [
-      ['`/${i.no}` === keyboardBuffer', '`${i.no}` === keyboardBuffer'],
-      ['- padding) / (cardWidth.value + gap)', '- padding + gap) / (cardWidth.value + gap)'],
+      ["block: 'nearest'", "block: 'center'"],
+      ['.value) / (cardWidth.value + gap.value)', '.value + gap.value) / (cardWidth.value + gap.value)'],
     ],
   },
   {
     files: ['internals/QuickOverview.vue'],
     reason: "The slide grid would show a participant the current quiz's answer.",
     replacements: [
-      ['import DrawingPreview', `import { clickLimitOf } from ${specifierOf('clicker-nav.ts')}\nimport DrawingPreview`],
-      ['(route, CLICKS_MAX)', '(route, clickLimitOf(route.no) ?? CLICKS_MAX)'],
+      ['import SlideWrapper', `import { clickLimitOf } from ${specifierOf('clicker-nav.ts')}\nimport SlideWrapper`],
+      [/\(route, CLICKS_MAX\)/g, '(route, clickLimitOf(route.no) ?? CLICKS_MAX)'],
     ],
   },
   {
@@ -243,14 +240,6 @@ export const patches: readonly Patch[] = [
       ["slide?.note || ''", "slide?.noteHTML?.replace(/<[^>]*>/g, ' ') ?? ''"],
     ],
   },
-  {
-    files: ['pages/overview.vue'],
-    reason: 'The page at /overview mounts all slides at once, which freezes the tab for minutes.',
-    replacements: [
-      ['</SlideContainer>', '</WhenSeen></SlideContainer>'],
-      ['<SlideThumbnail', '<WhenSeen><SlideThumbnail'],
-    ],
-  },
 ]
 
 /** Applies the patches, and fails the build if a change in Slidev keeps one from applying. */
@@ -273,13 +262,13 @@ export function removeEditors(code: string, path: string): string {
 export function assertPatchesApply(clientDir: string): void {
   for (const file of new Set(patches.flatMap(({ files }) => files))) {
     const path = join(clientDir, file)
-    if (existsSync(path)) slidevPatchesPlugin.transform(readFileSync(path, 'utf8'), `/@slidev/client/${file}`)
+    if (existsSync(path)) slidevPatchesPlugin.transform(readFileSync(path, 'utf8'), posix.join('/@slidev/client', file))
   }
 }
 
 function patchesFor(id: string, list: readonly Patch[]): readonly Patch[] {
-  const [, file = ''] = /\/@slidev\/client\/([^?]+)(?:\?v=\w+)?$/.exec(id) ?? []
-  return list.filter(({ files }) => files.includes(file))
+  const [, file = ''] = /.*\/@slidev\/([^?]+)(?:\?v=\w+)?$/.exec(id) ?? []
+  return list.filter(({ files }) => files.some((each) => posix.join('client', each) === file))
 }
 
 function applyPatch(code: string, { reason, replacements }: Patch, id: string): string {

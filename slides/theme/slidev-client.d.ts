@@ -20,8 +20,6 @@ export function useNav(): {
   readonly isPresenterAvailable: ComputedRef<boolean>
   /** True while Slidev is rendering the slides for export. */
   readonly isPrintMode: ComputedRef<boolean>
-  /** The numbers of the slides to print. */
-  readonly printRange: Ref<number[]>
   readonly next: () => Promise<void>
   readonly prev: () => Promise<void>
   readonly enterPresenter: () => void
@@ -49,9 +47,6 @@ export interface SharedState {
 export const sharedState: SharedState
 export function onSharedUpdate(state: Partial<SharedState>): void
 export function disableBuiltinSync(): void
-/** The pen drawings as SVG, keyed by slide number. */
-export const drawingState: { [slide: number]: string | undefined }
-export function onDrawingUpdate(state: { readonly [slide: number]: string | undefined }): void
 
 export interface SlideRoute {
   readonly no: number

@@ -21,3 +21,6 @@ export const presenterNotesFontSize: Ref<number>
 export function increasePresenterFontSize(): void
 export function decreasePresenterFontSize(): void
 export const showInfoDialog: Ref<boolean>
+/** The pen drawings as SVG, keyed by slide number. */
+export const drawingState: { [slide: number]: string | undefined }
+export function onDrawingUpdate(state: { readonly [slide: number]: string | undefined }): void

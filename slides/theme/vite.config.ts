@@ -16,12 +16,17 @@ import { progressPlugin } from '../../shared/build-progress.ts'
 import { entryPointsPlugin } from '../../ui/build/entry-points-plugin.ts'
 
 const slides = join(dirname(fileURLToPath(import.meta.url)), '..')
-const slidev = dirname(createRequire(import.meta.url).resolve('@slidev/client/package.json'))
+const { resolve } = createRequire(createRequire(import.meta.url).resolve('@slidev/cli/package.json'))
+const slidevDir = (name: string): string => dirname(resolve(`@slidev/${name}/package.json`))
 
 export default {
   slidev: {
     components: {
-      dirs: [join(slidev, 'builtin'), ...sharedComponentDirs.map((dir) => join(slides, '..', dir))],
+      dirs: [
+        join(slidevDir('client'), 'builtin'),
+        ...['katex', 'mermaid', 'monaco', 'plantuml'].map((name) => join(slidevDir(`addon-${name}`), 'components')),
+        ...sharedComponentDirs.map((dir) => join(slides, '..', dir)),
+      ],
       // Slidev would also turn each script and README into a tag, such as `<Strings>`. Parentheses are special in a glob.
       globsExclude: ['ui/**/*.ts', 'ui/**/*.md'].map((glob) => join(join(slides, '..').replace(/[()]/g, '[$&]'), glob)),
       // Otherwise, an unknown `<Citation>` would be taken for the icon `ci:tation`, and fail the whole course's build.
@@ -45,6 +50,6 @@ export default {
     // By default, we'd miss a second write within 50 ms, as from a formatter, and a slow save that replaces the file.
     watch: { atomic: 1000, awaitWriteFinish: { stabilityThreshold: 100, pollInterval: 20 } },
     // Slidev adds the deck's directories and its own.
-    fs: { allow: fontDirs(join(slides, 'theme'), slidev) },
+    fs: { allow: fontDirs(join(slides, 'theme'), slidevDir('client')) },
   },
 }

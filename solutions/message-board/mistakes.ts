@@ -112,7 +112,7 @@ export const alternative: readonly Edit[] = [
 
 export const puzzles: readonly { readonly error: string; readonly fix: Edit }[] = [
   { error: 'EncryptionFailedError: At least one protocol', fix: ['connectionEncryption:', 'connectionEncrypters:'] },
-  { error: 'EncryptionFailedError: Payload identity key', fix: ['id = carol.peerId', 'id = bob.peerId'] },
+  { error: 'EncryptionFailedError: Payload peer id', fix: ['id = carol.peerId', 'id = bob.peerId'] },
   { error: 'NoValidAddressesError', fix: ['udp/${port}/quic-v1', 'tcp/${port}'] },
   { error: 'UnsupportedProtocolError', fix: ["handle('/echo/1.1.0'", "handle(['/echo/1.1.0', '/echo/1.0.0']"] },
   { error: 'LimitedConnectionError', fix: ["newStream('/echo/1.0.0')", "newStream('/echo/1.0.0', options)"] },

@@ -19,7 +19,7 @@ const vue = require('@vue/language-core') as typeof Vue
 const projectDir = resolve(process.argv[2] ?? join(import.meta.dirname, '..', '..', 'slides'))
 const config = withSlashes(join(projectDir, 'tsconfig.json'))
 const { options, vueOptions } = vue.createParsedCommandLine(ts, ts.sys, config)
-const plugin = vue.createVueLanguagePlugin<string>(ts, options, vueOptions, (file) => file)
+const plugin = vue.createVueLanguagePlugin(ts, options, vueOptions)
 
 /**
  * The generated TypeScript for each component, keyed by the path that the compiler resolves (`./A.vue` → `./A.vue.ts`).
@@ -43,9 +43,7 @@ function translate(file: string): Vue.VirtualCode {
 }
 
 function compile(): Diagnostic[] {
-  const files = [...components].map(
-    ([file, { snapshot }]) => [file, snapshot.getText(0, snapshot.getLength())] as const,
-  )
+  const files = [...components].map(([file, { text }]) => [file, text] as const)
   const api = new API({ cwd: projectDir })
   try {
     const snapshot = api.createSnapshot({ openProjects: [config], fileSystem: createFileSystemLayer(files) })
@@ -73,7 +71,7 @@ function formatDiagnostic(diagnostic: Diagnostic): string[] {
   const component = components.get(fileName)
   if (component === undefined) return [line(fileName, pos)]
   const shouldReport = (data: Vue.CodeInformation): boolean => vue.shouldReportDiagnostics(data, 'ts', String(code))
-  const [range] = new vue.SourceMap(component.mappings).toSourceRange(pos, end, true, shouldReport)
+  const [range] = new vue.SourceMap(component.mappings!).toSourceRange(pos, end, true, shouldReport)
   return range === undefined ? [] : [line(fileName.slice(0, -'.ts'.length), range[0])]
 }
 

@@ -27,6 +27,7 @@ const recordFile = join(courseTreeDir, 'written-files.json')
 
 /** The packages that are only dev dependencies of ours, because they come with Slidev. */
 const slidevPackages = [
+  '@slidev/addon-drawing',
   '@slidev/client',
   '@slidev/parser',
   '@slidev/types',

@@ -30,11 +30,11 @@ export function formatError(error: unknown): string {
   return plainText(reason ?? error.message)
 }
 
-/** Noise reports a wrong peer ID as a mismatch of keys, and only the message tells it from other handshake errors. */
+/** Only the message tells a wrong peer ID from other handshake errors. */
 export function formatDialError(error: unknown): string {
   const message = formatError(error)
   if (message.includes('via relay with status')) return `The relay can't reach that board (${message}).`
-  if (!message.includes('does not match expected remote identity key')) return message
+  if (!message.includes('does not match expected remote peer id')) return message
   return 'The node at that address has a different peer ID. Copy the address that it prints now.'
 }
 

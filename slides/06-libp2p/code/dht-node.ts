@@ -4,7 +4,6 @@ import { ping } from '@libp2p/ping'
 import { createLibp2p } from 'libp2p'
 import { layers } from './node.ts'
 
-// On a public network, use kad-dht 16.4.16 or later (CVE-2026-159630).
 const dht = kadDHT({
   protocol: '/workshop/kad/1.0.0',
   clientMode: false, // also answer DHT queries

@@ -1,12 +1,8 @@
 <!-- Renders its slot lazily, when it scrolls into view. Use it in lists that are longer than the window. -->
 <script setup lang="ts">
 import { useIntersectionObserver } from '@vueuse/core'
-import { onMounted, ref, watch } from 'vue'
+import { ref } from 'vue'
 
-const { isFirst = false } = defineProps<{
-  /** Scrolls this item into view, on mount and whenever it becomes true. */
-  isFirst?: boolean
-}>()
 const container = ref<HTMLElement>()
 const isSeen = ref(false)
 useIntersectionObserver(
@@ -16,13 +12,6 @@ useIntersectionObserver(
   },
   { rootMargin: '300px' },
 )
-onMounted(() => {
-  watch(
-    () => isFirst,
-    () => isFirst && container.value!.scrollIntoView({ block: 'center' }),
-    { immediate: true },
-  )
-})
 </script>
 
 <template>

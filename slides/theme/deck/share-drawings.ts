@@ -1,5 +1,6 @@
 import { slides } from '#slidev/slides'
-import { drawingState, onDrawingUpdate } from '@slidev/client'
+// `@slidev/client` has these too, but they do nothing until the app mounts.
+import { drawingState, onDrawingUpdate } from '@slidev/addon-drawing/client/state.ts'
 import { watch } from 'vue'
 import { strokeEntry } from '../../../stage/protocol/messages.ts'
 import { room } from '../../../ui/room/room-state.ts'

@@ -3,10 +3,10 @@
   the same page is the remote, with tabs above a large Next button.
 -->
 <script setup lang="ts">
+import DrawingControls from '@slidev/addon-drawing/client/DrawingControls.vue'
 import { useNav } from '@slidev/client'
 import { createFixedClicks } from '@slidev/client/composables/useClicks.ts'
 import { useWakeLock } from '@slidev/client/composables/useWakeLock.ts'
-import DrawingControls from '@slidev/client/internals/DrawingControls.vue'
 import Goto from '@slidev/client/internals/Goto.vue'
 import QuickOverview from '@slidev/client/internals/QuickOverview.vue'
 import SlideContainer from '@slidev/client/internals/SlideContainer.vue'

@@ -1,5 +1,4 @@
 import { useNav } from '@slidev/client'
-import { parseRangeString } from '@slidev/parser/utils'
 import { defineRootSetup } from '@slidev/types'
 import { reactive } from 'vue'
 import { useRouter } from 'vue-router'
@@ -10,9 +9,6 @@ import { shownSlides } from '../deck/select-slides.ts'
 export default defineRootSetup(() => {
   const nav = useNav()
   if (!nav.isPrintMode.value) return
-  // Slidev reads the range before the router has parsed the URL.
-  const range = new URLSearchParams(location.search).get('range') ?? undefined
-  nav.printRange.value = parseRangeString(nav.slides.value.length, range)
   const router = useRouter()
   // The dev server has no list of slides, and Slidev's own export adds its own bookmarks.
   if (shownSlides.length > 0) addEventListener('beforeprint', () => preparePdf(router, shownSlides), { once: true })

@@ -12,13 +12,17 @@ import { stagePlugin } from '../plugins/stage-plugin.ts'
 
 const project = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..')
 
-export default defineVitePluginsSetup(({ data }) => [
-  stagePlugin(process.env['PEERLAB_WORKSPACE'] ?? project),
-  notesPlugin(),
-  firstSlidePlugin(),
-  cursorPlugin(),
-  mathFontsPlugin(),
-  quotedPathsPlugin(project),
-  scriptPlugin(),
-  slideSourcesPlugin(data.slides),
-])
+export default defineVitePluginsSetup(({ data, utils }) => {
+  // We import the pen's state, which Slidev leaves undefined if a deck turns drawings off.
+  if (utils.serverRefs?.has('drawings') === false) utils.serverRefs.set('drawings', { initial: {} })
+  return [
+    stagePlugin(process.env['PEERLAB_WORKSPACE'] ?? project),
+    notesPlugin(),
+    firstSlidePlugin(),
+    cursorPlugin(),
+    mathFontsPlugin(),
+    quotedPathsPlugin(project),
+    scriptPlugin(),
+    slideSourcesPlugin(data.slides),
+  ]
+})

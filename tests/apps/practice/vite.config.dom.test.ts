@@ -95,7 +95,7 @@ test("registers all of our plugins with Slidev, using PEERLAB_WORKSPACE for labs
   const others = named('peerlab:notes', 'peerlab:first-slide', 'peerlab:cursor', 'peerlab:math-fonts')
   for (const workspace of [undefined, 'mine']) {
     vi.stubEnv('PEERLAB_WORKSPACE', workspace)
-    expect(setUp({ data: { slides: [] } })).toMatchObject([
+    expect(setUp({ data: { slides: [] }, utils: {} })).toMatchObject([
       { workspace: workspace ?? root },
       ...others,
       { project: root },

@@ -32,7 +32,7 @@ async function codeOf(source: string, isCounted: boolean): Promise<string> {
 test('adds execution step counters to all student files, regardless of their paths, but not to the hash library', async () => {
   const code = await codeOf("export { sha256 } from '@peerlab/engine/lab'\nexport * from './x/@noble/own.ts'", true)
   expect(code).toContain(`function own() {${stepCounterName}();`)
-  expect(code).toMatch(/function rotr\(word, shift\) \{\n/)
+  expect(code).toMatch(/function createView\(arr\) \{\n/)
 })
 
 test('adds step counters only when requested, and reports a syntax error in its response', async () => {

@@ -64,7 +64,9 @@ it.each<[field: string, part: 'file' | 'entry' | 'end', at: number, value: numbe
 it('reads a ZIP64 size that follows other extra fields, and rejects a ZIP64 locator that points to no central directory', async () => {
   const size = Buffer.alloc(8)
   size.writeUInt8(text.length)
-  const archive = pack({ a: [text, { extra: { 0: Uint8Array.of(1, 0, 1), 1: size } }] })
+  const archive = pack({ a: [text, { extra: { 0: Uint8Array.of(1, 0, 1), 2: size } }] })
+  // fflate refuses to write the ZIP64 field's ID, which is 1.
+  archive.writeUInt16LE(1, archive.indexOf('PK\x01\x02') + 54)
   archive.writeUInt32LE(0xffffffff, archive.indexOf('PK\x01\x02') + 24)
   expect((await readZip(archive, 1))[0]!.read()).toEqual(text)
   for (const place of [0, 9999]) {

@@ -20,10 +20,8 @@ async function open(initialEntries: { readonly [name: string]: unknown } = {}) {
   const updateOf = (target: object) => (update: object) => updates.push(update) && Object.assign(target, update)
   mockModules({
     '#slidev/slides': { slides: ref([{ no: 1 }, { no: 2 }]) },
-    '@slidev/client': {
-      ...{ sharedState: shared, onSharedUpdate: updateOf(shared) },
-      ...{ drawingState: drawings, onDrawingUpdate: updateOf(drawings) },
-    },
+    '@slidev/addon-drawing/client/state.ts': { drawingState: drawings, onDrawingUpdate: updateOf(drawings) },
+    '@slidev/client': { sharedState: shared, onSharedUpdate: updateOf(shared) },
   })
   const { shareState } = await import('../../../../slides/theme/deck/share-state.ts')
   mountComposable(shareState)

@@ -33,7 +33,8 @@ async function open() {
     '/ui/room/connect-to-stage.ts': { isServerDown },
     '/ui/demo/presented/use-presented-demo.ts': { currentDemo: demo },
   })
-  for (const name of 'DrawingControls Goto QuickOverview SlideContainer SlidesShow SlideWrapper'.split(' '))
+  stubComponents({ '@slidev/addon-drawing/client/DrawingControls.vue': [] })
+  for (const name of 'Goto QuickOverview SlideContainer SlidesShow SlideWrapper'.split(' '))
     stubComponents({ [`@slidev/client/internals/${name}.vue`]: ['no', 'route', 'style'] })
   for (const name of ['PresenterNotes', 'PresenterTools', 'ScheduleStatus', 'StepControls'])
     stubComponents({ [`/slides/theme/presenter/${name}.vue`]: ['no'] })
