@@ -7,7 +7,7 @@
  */
 import { copyData, describe, NotPlainData, type Data, type Message } from '@peerlab/engine'
 import { concatBytes } from '@noble/hashes/utils.js'
-import { decode, encode, Token, Tokenizer, Type, type DecodeOptions, type EncodeOptions } from 'cborg'
+import { decode, encode, Token, Type, type DecodeOptions, type EncodeOptions } from 'cborg'
 
 /** Matches the engine's size limit for a single value. */
 export const maxMessageBytes = 1 << 20
@@ -71,7 +71,7 @@ export function decodeMessage(body: Uint8Array): Message {
 export function decodeData(bytes: Uint8Array): Data {
   // A Node.js Buffer would yield byte strings that share its memory.
   const view = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
-  return mapsToObjects(decode(view, { ...decodeOptions, tokenizer: new ExactTokenizer(view, decodeOptions) }))
+  return mapsToObjects(decode(view, decodeOptions))
 }
 
 /** Reassembles frame bodies from a byte stream, regardless of chunk boundaries. */
@@ -136,17 +136,6 @@ const decodeOptions: DecodeOptions = {
   rejectDuplicateMapKeys: true,
   // Decoding to objects would treat __proto__ specially and coerce numeric keys to strings.
   useMaps: true,
-  retainStringBytes: true,
-}
-
-/** Restores a string's leading U+FEFF, which cborg strips as a byte order mark. */
-class ExactTokenizer extends Tokenizer {
-  override next(): Token {
-    const token = super.next()
-    const bytes = token.byteValue
-    if (bytes?.[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf) token.value = `\ufeff${token.value}`
-    return token
-  }
 }
 
 function mapsToObjects(value: unknown): Data {
