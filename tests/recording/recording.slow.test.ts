@@ -1,6 +1,6 @@
 /** Tests that a recording reproduces the run's state at any time. */
 import { Run, type Host, type Message, type RunSpec } from '@peerlab/engine'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { firstDivergence } from '../../ui/demo/divergence.ts'
 import { loadedLab } from '../../recording/loaded-lab.ts'
@@ -35,8 +35,8 @@ const specs = fc
   }))
 
 describe('Recording', () => {
-  test('lists a packet as in flight exactly from when it is sent until it arrives', () => {
-    fc.assert(
+  test('lists a packet as in flight exactly from when it is sent until it arrives', async () => {
+    await fc.assert(
       fc.property(specs, fc.double({ min: 0, max: 1, noNaN: true }), (spec, share) => {
         const { data } = recordRun(spec)
         const time = share * data.end
@@ -101,8 +101,8 @@ describe('Recording', () => {
     }
   })
 
-  test('returns the same node states regardless of the seek order', () => {
-    fc.assert(
+  test('returns the same node states regardless of the seek order', async () => {
+    await fc.assert(
       fc.property(specs, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 2 }), (spec, shares) => {
         const { data } = recordRun(spec)
         const recording = new Recording(data)
@@ -147,8 +147,8 @@ describe('Recording', () => {
     expect(recorder.finish().events).toBe(events)
   })
 
-  test("ends with the run's metrics, fingerprint, and packet count", () => {
-    fc.assert(
+  test("ends with the run's metrics, fingerprint, and packet count", async () => {
+    await fc.assert(
       fc.property(specs, (spec) => {
         const { data, run } = recordRun(spec)
         const recording = new Recording(data)

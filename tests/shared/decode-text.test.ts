@@ -101,9 +101,9 @@ describe.each(encodings)('a file saved %s', (_, save) => {
 })
 
 describe('decodeText', () => {
-  it('round-trips any text in UTF-8 and in UTF-16 with a byte order mark', () => {
+  it('round-trips any text in UTF-8 and in UTF-16 with a byte order mark', async () => {
     const texts = fc.string({ unit: 'grapheme', minLength: 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const utf16 = Buffer.from(`\ufeff${text}`, 'utf16le')
         for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), utf16, swapped(utf16)]) {
@@ -131,8 +131,8 @@ describe('decodeText', () => {
   })
 })
 
-it('a grading key file with binary content yields the same key as in earlier releases', () => {
-  fc.assert(
+it('a grading key file with binary content yields the same key as in earlier releases', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 40, maxLength: 64 }), (bytes) => {
       fc.pre(bytes[0]! < 0xef)
       writeFileSync(path, bytes)

@@ -19,12 +19,12 @@ function read(html: string): readonly (readonly [name: string, content: string])
 }
 
 describe('withHead', () => {
-  it('withHead() writes each metadata tag exactly once and leaves the rest of the HTML unchanged', () => {
+  it('withHead() writes each metadata tag exactly once and leaves the rest of the HTML unchanged', async () => {
     const text = fc.string({
       minLength: 1,
       unit: fc.constantFrom('a', 'é', ' ', '"', "'", '<', '>', '&', '$1', '=', '/'),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (title, description) => {
         const imageUrl = '../preview.png'
         const html = withHead(page, { title, description, imageUrl })

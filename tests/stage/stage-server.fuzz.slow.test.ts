@@ -125,7 +125,7 @@ test('no sequence of messages and requests breaks the server, the saved session,
   onTestFinished(() => logged.mockRestore())
 
   // Each round restarts the server on the file that the earlier rounds left behind.
-  for (const [i, steps] of fc.sample(round, cases(20)).entries()) {
+  for (const [i, steps] of (await fc.sample(round, cases(20))).entries()) {
     const room = await startServer(file)
     try {
       const phones = [room.phone(), room.phone()]

@@ -52,9 +52,9 @@ describe('phones', () => {
       socket: { localPort: 1 },
     }) as unknown as IncomingMessage
 
-  test('a phone keeps its participant number across reconnects, and its name is listed only while it has a page open', () => {
+  test('a phone keeps its participant number across reconnects, and its name is listed only while it has a page open', async () => {
     const step = fc.record({ phone: fc.nat(2), connects: fc.boolean() })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 20 }), (steps) => {
         const room = new TestRoom(() => true)
         const phones = new Phones(room, new Store(), () => {})

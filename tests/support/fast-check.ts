@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /**
  * A fixed seed makes property tests give the same result on every machine. A failure prints the seed and the path to

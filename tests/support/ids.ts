@@ -12,8 +12,8 @@ export const ids = (count: number): fc.Arbitrary<Id[]> =>
 /** Converts an ID to a BigInt, for reference results. */
 export const asNumber = (id: Id): bigint => BigInt(`0x${idToHex(id)}`)
 
-export function forAllIds(count: number, property: (...sampled: Id[]) => void): void {
-  fc.assert(
+export async function forAllIds(count: number, property: (...sampled: Id[]) => void): Promise<void> {
+  await fc.assert(
     fc.property(ids(count), (sampled) => void property(...sampled)),
     cases(1000),
   )

@@ -1,6 +1,6 @@
 /** Takes random steps through two labs, and compares the page with a model after each step. */
 import { mount, type VueWrapper } from '@vue/test-utils'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { mockModules } from '../../ui/support/mock-modules.ts'
 import { click, pass } from '../../ui/support/page.ts'
@@ -221,7 +221,7 @@ test.each([
   workers = mockPracticeSite()
   mockModules({ '/ui/dashboard/IncidentBoard.vue': { default: { render: () => null } } })
   const command = fc.constantFrom(...Object.keys(steps)).map(toCommand)
-  const property = fc.asyncProperty(fc.commands([command], { maxCommands: 60, size: 'max' }), async (commands) => {
+  const property = fc.property(fc.commands([command], { maxCommands: 60, size: 'max' }), async (commands) => {
     localStorage.clear()
     const [work, otherWork] = labs.map((lab) => ({ lab, text: `// ${lab.id} starter`, points: 0 }))
     const model: Model = { work, otherWork, visit: { place: 'receive' } }

@@ -43,7 +43,7 @@ describe('downloaded archive', () => {
   test('uses the layout that the class grader expects, and round-trips through unpack()', async () => {
     let count = 0
     await fc.assert(
-      fc.asyncProperty(works, async (labs) => {
+      fc.property(works, async (labs) => {
         const archive = pack(labs)
         const submission = `${count++}`
         extract(archive, submission)
@@ -112,8 +112,8 @@ describe('saved work', () => {
     }
   }
 
-  test('saved work survives a page reload for arbitrary file contents', () => {
-    fc.assert(
+  test('saved work survives a page reload for arbitrary file contents', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(text, text, { minKeys: 1, noNullPrototype: true }), fc.array(text), (files, passed) => {
         const browserStorage = storage()
         const saved = { files, passed, hints: { deliver: 1 }, before: files }

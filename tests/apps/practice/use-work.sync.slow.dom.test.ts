@@ -147,7 +147,7 @@ test('no edit is lost or silently replaced, "Saved" is true, and both tabs end u
   const step = fc.constantFrom(...Object.keys(steps), 'type', 'type', 'stopTyping', 'deliver', 'deliver', 'deliver')
   const actions = fc.array(fc.tuple(step, fc.nat(1), fc.constantFrom(...lab.files)), { maxLength: 40, size: 'max' })
 
-  const property = fc.asyncProperty(actions, async (chosen) => {
+  const property = fc.property(actions, async (chosen) => {
     localStorage.clear()
     disk = new FakeDisk()
     written = []

@@ -57,7 +57,7 @@ describe('class grade', () => {
     const expected = filesOf(at('whole'))
     expect(Object.keys(expected)).toHaveLength(3 + 3 * names.length)
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.nat({ max: 8 }), { maxLength: 4 }),
         fc.integer({ min: 1, max: 3 }),
         async (stops, jobs) => {

@@ -26,8 +26,8 @@ const hostile = fc
   .map((parts) => parts.join(''))
 
 describe('HTML escaping', () => {
-  it('neutralizes markup in both element content and attributes', () => {
-    fc.assert(
+  it('neutralizes markup in both element content and attributes', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         const page = html`<p title="${text}">${text}</p>`.text
         const [, title, content] = /^<p title="([^]*)">([^]*)<\/p>$/.exec(page)!
@@ -41,8 +41,8 @@ describe('HTML escaping', () => {
     )
   })
 
-  it('preserves every printable ASCII character', () => {
-    fc.assert(
+  it('preserves every printable ASCII character', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme-ascii' }), (text) => {
         const shown = escapeMarkup(text).replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)))
         expect(shown).toBe(text)
@@ -59,8 +59,8 @@ describe('HTML escaping', () => {
 })
 
 describe('Markdown escaping', () => {
-  it('backslash-escapes every special character and removes line breaks', () => {
-    fc.assert(
+  it('backslash-escapes every special character and removes line breaks', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         const written = markdown.line(text)
         expect(written).not.toMatch(/[\r\n]/)
@@ -70,8 +70,8 @@ describe('Markdown escaping', () => {
     )
   })
 
-  it('fences a code block so that its content cannot end the block early', () => {
-    fc.assert(
+  it('fences a code block so that its content cannot end the block early', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         const lines = markdown.code(text).split('\n')
         const [, fence] = /^(`+)text$/.exec(lines[0]!)!
@@ -85,8 +85,8 @@ describe('Markdown escaping', () => {
 })
 
 describe("a report's file name", () => {
-  it("a report's file name is safe for any student ID", () => {
-    fc.assert(
+  it("a report's file name is safe for any student ID", async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(hostile, fc.constantFrom('..', '.', '', '../../etc/passwd', 'con', 'NUL', 'a/b', 'ü')),
         (id) => {
@@ -98,9 +98,9 @@ describe("a report's file name", () => {
     )
   })
 
-  it("two students' reports never get the same file name, even on a case-insensitive file system", () => {
+  it("two students' reports never get the same file name, even on a case-insensitive file system", async () => {
     const id = fc.oneof(fc.stringMatching(/^[aA][bB-]{0,2}$/), fc.string({ maxLength: 3 }))
-    fc.assert(
+    await fc.assert(
       fc.property(id, id, (a, b) => {
         if (a !== b) expect(studentFileName(a)).not.toBe(studentFileName(b))
       }),
@@ -130,8 +130,8 @@ describe('the gradebook', () => {
     expect(parse(csv, { columns: true })).toMatchObject([{ days_late: days }])
   })
 
-  it('the gradebook contains no formulas, and has the same number of cells in every row', () => {
-    fc.assert(
+  it('the gradebook contains no formulas, and has the same number of cells in every row', async () => {
+    await fc.assert(
       fc.property(hostile, fc.integer({ min: 0, max: 100 }), (text, score) => {
         const rows: readonly (readonly string[])[] = parse(
           gradebookCsv([gradeOf(text, score), gradeOf(text, score)], [gossip]),

@@ -128,7 +128,7 @@ describe('peerlab doctor', () => {
 
   it('requires at least 500 MB of free disk space', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.nat(2000), fc.constantFrom(1000, 4000, 8000), async (megabytes, bsize) => {
+      fc.property(fc.nat(2000), fc.constantFrom(1000, 4000, 8000), async (megabytes, bsize) => {
         const fakeStatfs = (() =>
           Promise.resolve({ bsize, bavail: (megabytes * 1e6) / bsize })) as unknown as typeof statfs
         expect((await checkDisk(root, fakeStatfs)).fix === undefined).toBe(megabytes >= 500)

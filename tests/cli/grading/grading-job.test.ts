@@ -58,8 +58,8 @@ function simulateGrading({
   return job
 }
 
-test("verdicts and output don't depend on the number of runners, their speed, or which task runs first", () => {
-  fc.assert(
+test("verdicts and output don't depend on the number of runners, their speed, or which task runs first", async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 4 }),
       fc.option(fc.constantFrom(...tasks), { nil: undefined }),

@@ -12,10 +12,10 @@ import { cases, fc } from '../../support/fast-check.ts'
 import { gossip, captureOutput, reportOf } from '../support/class.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
-test('awards points only for passing tasks, whatever the order of the verdicts', () => {
+test('awards points only for passing tasks, whatever the order of the verdicts', async () => {
   const statuses = fc.constantFrom('passed', 'failed', 'timed-out', 'crashed', 'missing', undefined)
   const taskCount = gossip.tasks.length
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(statuses, { minLength: taskCount, maxLength: taskCount }), (all) => {
       const verdicts = gossip.tasks.flatMap(({ id }, i): TaskVerdict[] =>
         all[i] === undefined ? [] : [{ task: id, status: all[i] }],

@@ -28,8 +28,8 @@ const screen = (changes: Partial<Screen>): Screen => ({
   ...changes,
 })
 
-test("wraps any message and console output to the terminal's width", () => {
-  fc.assert(
+test("wraps any message and console output to the terminal's width", async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 40, max: 200 }),
       fc.lorem({ maxCount: 60 }),
@@ -62,9 +62,9 @@ test('shows the post-mortem instead of the quiz once an incident lab is complete
   expect(lines.filter(Boolean)).toEqual(['All tasks pass.', 'What really happened: An outage'])
 })
 
-test('sideBySide preserves every character and stays within the width', () => {
+test('sideBySide preserves every character and stays within the width', async () => {
   const line = fc.stringMatching(/^[ -~]{0,120}$/)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), fc.array(line), fc.integer({ min: 50, max: 160 }), (left, right, columns) => {
       const rows = sideBySide(left, right, columns).split('\n')
       for (const row of rows) expect(row.length).toBeLessThanOrEqual(columns)

@@ -67,7 +67,7 @@ const command = fc.constantFrom(...Object.keys(steps)).map((step): fc.AsyncComma
 
 test('shows the right task, hint, and page after any sequence of keys, checks, and hints from the browser', async () => {
   fakeGrader(() => found)
-  const property = fc.asyncProperty(fc.commands([command], { maxCommands: 9, size: 'max' }), async (commands) => {
+  const property = fc.property(fc.commands([command], { maxCommands: 9, size: 'max' }), async (commands) => {
     progress.update('ping', () => ({ passed: [], hints: {} }))
     found = failing('reply')
     const { after, quit } = watching({ isTTY: true })
@@ -170,15 +170,12 @@ test('shows the right search, and leaves progress alone, after any sequence of s
     runningSearch = undefined
     return { verdicts: [{ task, status, message: 'Bob never answers', search: counts }] }
   })
-  const property = fc.asyncProperty(
-    fc.commands([searchCommand], { maxCommands: 40, size: 'max' }),
-    async (commands) => {
-      found = failing('backoff')
-      const { after, quit } = watching({ isTTY: true })
-      await after()
-      const model: SearchModel = { seed: 1, isOpen: false, isOutdated: false, isBroken: false }
-      await fc.asyncModelRun(() => ({ model, real: after }), commands).finally(quit)
-    },
-  )
+  const property = fc.property(fc.commands([searchCommand], { maxCommands: 40, size: 'max' }), async (commands) => {
+    found = failing('backoff')
+    const { after, quit } = watching({ isTTY: true })
+    await after()
+    const model: SearchModel = { seed: 1, isOpen: false, isOutdated: false, isBroken: false }
+    await fc.asyncModelRun(() => ({ model, real: after }), commands).finally(quit)
+  })
   await fc.assert(property, cases(10))
 })

@@ -30,7 +30,7 @@ describe('a CSV cell', () => {
     expect(csvRows([['a,b', 'say "no"', 'two\r\nlines']])).toBe('"a,b","say ""no""","two\nlines"\r\n')
   })
 
-  it('a CSV cell round-trips except for unsafe characters, and is never interpreted as a spreadsheet formula', () => {
+  it('a CSV cell round-trips except for unsafe characters, and is never interpreted as a spreadsheet formula', async () => {
     const rows = fc.array(fc.array(nastyText, { minLength: 2, maxLength: 4 }), { minLength: 1, maxLength: 4 })
     const check = (written: string[][]): void => {
       const cells = parse(csvRows(written), { relax_column_count: true })
@@ -43,22 +43,22 @@ describe('a CSV cell', () => {
         }
       }
     }
-    fc.assert(fc.property(rows, check), cases(300))
+    await fc.assert(fc.property(rows, check), cases(300))
   })
 })
 
 describe('text sanitization', () => {
-  it('removes control characters and lone surrogates, and is idempotent', () => {
+  it('removes control characters and lone surrogates, and is idempotent', async () => {
     const check = (text: string): void => {
       const safe = safeText(text)
       expect(safe.isWellFormed()).toBe(true)
       expect(safe).not.toMatch(/[^\P{Cc}\t\n]|[\u202a-\u202e\u2066-\u2069\ufffe\uffff]/u)
       expect(safeText(safe)).toBe(safe)
     }
-    fc.assert(fc.property(nastyText, check), cases(500))
+    await fc.assert(fc.property(nastyText, check), cases(500))
   })
 
-  it('truncates to the requested length without splitting a surrogate pair', () => {
+  it('truncates to the requested length without splitting a surrogate pair', async () => {
     const check = (text: string, length: number): void => {
       const cut = truncateText(safeText(text), length)
       expect(cut.length).toBeLessThanOrEqual(length)
@@ -66,7 +66,7 @@ describe('text sanitization', () => {
       expect(safeLine(text, length)).not.toMatch(/\n/)
       expect(safeLine(text, length).length).toBeLessThanOrEqual(length)
     }
-    fc.assert(fc.property(nastyText, fc.nat(40), check), cases(500))
+    await fc.assert(fc.property(nastyText, fc.nat(40), check), cases(500))
   })
 
   it('removes entire terminal escape sequences', () => {

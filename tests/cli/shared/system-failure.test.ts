@@ -34,9 +34,9 @@ describe('OS error explanations', () => {
     })
   })
 
-  it("finds the error anywhere in a process's output", () => {
+  it("finds the error anywhere in a process's output", async () => {
     const otherLines = fc.array(fc.constantFrom('ready in 300 ms', '  error: failed to load config', 'Error:', ''))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...osErrors), otherLines, otherLines, ([text], before, after) => {
         const output = [...before, `Error: ${text}`, ...after].join('\n')
         expect(explainSystemError(output)).toEqual(explainSystemError(text))

@@ -143,6 +143,6 @@ const randomTerm = fc.record({
 })
 
 /** Returns each term after its number. A seed gives the same first terms for any count. */
-export function randomTerms(count: number) {
-  return [...fc.sample(randomTerm, { ...cases(count), unbiased: true }).entries()]
+export async function randomTerms(count: number) {
+  return [...(await fc.sample(fc.noBias(randomTerm), cases(count))).entries()]
 }

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { deserialize, serialize } from '../../../compiler/runtime/serialize.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
-test('round-trips any plain data through a single line of text', () => {
+test('round-trips any plain data through a single line of text', async () => {
   const leaf = fc.oneof(fc.string(), fc.double({ noNaN: true, noDefaultInfinity: true }), fc.uint8Array(), fc.boolean())
   const key = fc.oneof(fc.string(), fc.constantFrom('~', '~~', '~x', 'x~', 'constructor'))
   const data = fc.letrec((tie) => ({
     any: fc.oneof(leaf, fc.constant(null), fc.array(tie('any')), fc.dictionary(key, tie('any'))),
   })).any
-  fc.assert(
+  await fc.assert(
     fc.property(data, (value) => {
       const text = serialize(value)
       expect(text).not.toContain('\n')

@@ -25,11 +25,11 @@ const text = fc.oneof(fc.base64String(), fc.string({ unit: fc.constantFrom(...'a
 const collections = { withMap: true, withSet: true, withTypedArray: true, withSparseArray: true }
 const data = fc.anything({ ...collections, withBigInt: true, withBoxedValues: true, withNullPrototype: true })
 
-test.each(['btoa', 'atob', 'structuredClone'] as const)("%s agrees with Node's on generated inputs", (name) => {
+test.each(['btoa', 'atob', 'structuredClone'] as const)("%s agrees with Node's on generated inputs", async (name) => {
   const matches = fc.property<[unknown]>(name === 'structuredClone' ? data : text, (input) =>
     expectSameAsNode(name, input),
   )
-  fc.assert(matches, cases(300))
+  await fc.assert(matches, cases(300))
   expectSameAsNode(name)
 })
 

@@ -158,7 +158,7 @@ test('a task is shown as passing only on code that passed it, and a check counts
   const actions = fc.array(action, { maxLength: 40, size: 'max' })
   const checkers = fc.constantFrom(['checkInTerminal'], ['grade'], ['checkAllTasks', 'finishCheck'])
 
-  const property = fc.asyncProperty(actions, checkers, async (chosen, finalCheck) => {
+  const property = fc.property(actions, checkers, async (chosen, finalCheck) => {
     localStorage.clear()
     for (const path of [dir, join(workspace, '.peerlab')]) rmSync(path, { recursive: true, force: true })
     writeFiles(dir, { 'manifest.json': JSON.stringify(manifest), 'one.ts': starter, 'contract/index.ts': '' })

@@ -89,7 +89,7 @@ vi.mock('../../../compiler/labs/lab-file.ts', async (original) => {
 
 test('finds every file that the bundler reads, and the page rejects only what the bundler rejects', async () => {
   await fc.assert(
-    fc.asyncProperty(programs, async (files) => {
+    fc.property(programs, async (files) => {
       const dir = createTempDir()
       writeFiles(dir, files)
       bundlerReads.length = 0

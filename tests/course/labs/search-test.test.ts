@@ -29,7 +29,7 @@ test('a copied test has the rule as its title, says what its faults do, and leav
   )
 })
 
-test('any title, condition, and forged message survive being pasted as code', () => {
+test('any title, condition, and forged message survive being pasted as code', async () => {
   const property = fc.property(fc.string({ unit: 'binary' }), plainData, (title, data) => {
     const message = { data, ['__proto__']: -0, 'a\n\\b': Uint8Array.of(255) }
     const run = { seed: 1, faults: [{ time: 5, action: 'inject', with: { message } }] }
@@ -41,5 +41,5 @@ test('any title, condition, and forged message survive being pasted as code', ()
     )
     expect(toExactJson(pasted)).toEqual(toExactJson([title, run]))
   })
-  fc.assert(property, cases(50))
+  await fc.assert(property, cases(50))
 })

@@ -4,16 +4,16 @@ import { fc } from '../../support/fast-check.ts'
 import { plainData, toExactJson } from '../../support/plain-data.ts'
 
 describe('firstDifference', () => {
-  test('returns undefined for a value and its copy', () => {
-    fc.assert(
+  test('returns undefined for a value and its copy', async () => {
+    await fc.assert(
       fc.property(plainData, (value) => {
         expect(firstDifference(value, copyData(value, 'value'))).toBeUndefined()
       }),
     )
   })
 
-  test('returns a description for unequal values', () => {
-    fc.assert(
+  test('returns a description for unequal values', async () => {
+    await fc.assert(
       fc.property(plainData, plainData, (before, after) => {
         // Ignore key order. An array, a byte array, and an object still differ even if they have the same entries.
         const sorted = (value: unknown): string => toExactJson(value).split('').sort().join('')

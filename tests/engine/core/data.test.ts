@@ -105,8 +105,8 @@ describe('copyData edge cases', () => {
 })
 
 describe('copyData output', () => {
-  test('the copy equals the input, including its types and key order', () => {
-    fc.assert(
+  test('the copy equals the input, including its types and key order', async () => {
+    await fc.assert(
       fc.property(plainData, (value) => {
         expect(toExactJson(copyData(value, 'value'))).toBe(toExactJson(value))
       }),

@@ -9,8 +9,8 @@ const positive = fc
   .map(([mantissa, exponent]) => mantissa * 2 ** exponent)
 
 describe('exp', () => {
-  test('matches Math.exp to within 1e-14 over its whole range', () => {
-    fc.assert(
+  test('matches Math.exp to within 1e-14 over its whole range', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -700, max: 700, noNaN: true }), (x) => {
         expect(Math.abs(exp(x) / Math.exp(x) - 1)).toBeLessThan(1e-14)
       }),
@@ -18,10 +18,10 @@ describe('exp', () => {
     )
   })
 
-  test('is within 2 ULPs of the exact value', () => {
+  test('is within 2 ULPs of the exact value', async () => {
     const numbers = new FixedPoint(300)
     const moderate = fc.integer({ min: -(2 ** 38), max: 2 ** 38 }).map((part) => part / 2 ** 33) // Ranges from -32 to 32.
-    fc.assert(
+    await fc.assert(
       fc.property(moderate, (x) => {
         expect(ulpsBetween(exp(x), numbers.exp(numbers.of(x)), numbers)).toBeLessThanOrEqual(2)
       }),
@@ -46,8 +46,8 @@ describe('exp', () => {
 })
 
 describe('ln', () => {
-  test('matches Math.log to within 1e-14 for any positive double', () => {
-    fc.assert(
+  test('matches Math.log to within 1e-14 for any positive double', async () => {
+    await fc.assert(
       fc.property(positive, (x) => {
         // Switch to an absolute error bound when the result is near 0.
         expect(Math.abs(ln(x) - Math.log(x))).toBeLessThanOrEqual(1e-14 * Math.max(Math.abs(Math.log(x)), 1e-2))
@@ -56,8 +56,8 @@ describe('ln', () => {
     )
   })
 
-  test('keeps its relative error below 1e-14 for inputs near 1', () => {
-    fc.assert(
+  test('keeps its relative error below 1e-14 for inputs near 1', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0.9, max: 1.1, noNaN: true }), (x) => {
         expect(Math.abs(ln(x) - Math.log(x))).toBeLessThanOrEqual(1e-14 * Math.abs(Math.log(x)))
       }),
@@ -66,8 +66,8 @@ describe('ln', () => {
     expect(ln(1)).toBe(0)
   })
 
-  test('ln() is the inverse of exp()', () => {
-    fc.assert(
+  test('ln() is the inverse of exp()', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -690, max: 690, noNaN: true }), (x) => {
         expect(Math.abs(ln(exp(x)) - x)).toBeLessThan(1e-13)
       }),
@@ -80,10 +80,10 @@ describe('ln', () => {
 })
 
 describe('pow', () => {
-  test('matches Math.pow with a relative error proportional to |exponent · ln base|', () => {
+  test('matches Math.pow with a relative error proportional to |exponent · ln base|', async () => {
     const base = fc.double({ min: 1e-12, max: 1e12, noNaN: true })
     const exponent = fc.double({ min: -25, max: 25, noNaN: true })
-    fc.assert(
+    await fc.assert(
       fc.property(base, exponent, (x, y) => {
         const error = Math.abs(pow(x, y) / Math.pow(x, y) - 1)
         expect(error).toBeLessThan(2e-15 * (1 + Math.abs(y * Math.log(x))))
@@ -121,9 +121,9 @@ describe('gamma', () => {
     }
   })
 
-  test('satisfies Γ(1/2) = √π and Γ(x + 1) = x Γ(x)', () => {
+  test('satisfies Γ(1/2) = √π and Γ(x + 1) = x Γ(x)', async () => {
     expect(Math.abs(gamma(0.5) / Math.sqrt(Math.PI) - 1)).toBeLessThan(1e-14)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 0.01, max: 29, noNaN: true }), (x) => {
         expect(Math.abs(gamma(x + 1) / (x * gamma(x)) - 1)).toBeLessThan(1e-13)
       }),
@@ -131,8 +131,8 @@ describe('gamma', () => {
     )
   })
 
-  test("satisfies Euler's reflection formula Γ(x) Γ(1 - x) = π / sin πx", () => {
-    fc.assert(
+  test("satisfies Euler's reflection formula Γ(x) Γ(1 - x) = π / sin πx", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0.05, max: 0.95, noNaN: true }), (x) => {
         expect(Math.abs((gamma(x) * gamma(1 - x) * Math.sin(Math.PI * x)) / Math.PI - 1)).toBeLessThan(1e-13)
       }),

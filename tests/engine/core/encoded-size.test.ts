@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { cases, fc } from '../../support/fast-check.ts'
 import { plainData } from '../../support/plain-data.ts'
 
-test('encodedSize equals the length of the CBOR encoding, before and after a round trip', () => {
-  fc.assert(
+test('encodedSize equals the length of the CBOR encoding, before and after a round trip', async () => {
+  await fc.assert(
     fc.property(plainData, (value) => {
       const bytes = encode(value)
       expect(encodedSize(value)).toBe(bytes.length)

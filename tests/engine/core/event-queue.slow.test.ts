@@ -57,8 +57,8 @@ const operations = fc.array(
 )
 
 describe('EventQueue', () => {
-  test('behaves like a list sorted by time and insertion order for any sequence of pushes and pops', () => {
-    fc.assert(
+  test('behaves like a list sorted by time and insertion order for any sequence of pushes and pops', async () => {
+    await fc.assert(
       fc.property(operations, (list) => {
         const model = new SortedList()
         const queue = new EventQueue((nodes, count) => {

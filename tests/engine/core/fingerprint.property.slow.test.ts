@@ -13,8 +13,8 @@ import { node } from '../../support/nodes.ts'
 import { script, ScriptedRun, snapshot, transcript } from '../../support/scripts.ts'
 
 describe('fingerprints of random runs', () => {
-  test('the same seed produces the same fingerprint and transcript', () => {
-    fc.assert(
+  test('the same seed produces the same fingerprint and transcript', async () => {
+    await fc.assert(
       fc.property(script, (plan) => {
         const first = new ScriptedRun(plan)
         const second = new ScriptedRun(plan)
@@ -27,8 +27,8 @@ describe('fingerprints of random runs', () => {
     )
   })
 
-  test('runs with different seeds and transcripts have different fingerprints', () => {
-    fc.assert(
+  test('runs with different seeds and transcripts have different fingerprints', async () => {
+    await fc.assert(
       fc.property(script, fc.nat(), (plan, seed) => {
         const run = new ScriptedRun({ ...plan, size: 8 })
         const other = new ScriptedRun({ ...plan, size: 8, seed })
@@ -43,8 +43,8 @@ describe('fingerprints of random runs', () => {
     )
   })
 
-  test('foldPayloads changes the fingerprint without changing the run', () => {
-    fc.assert(
+  test('foldPayloads changes the fingerprint without changing the run', async () => {
+    await fc.assert(
       fc.property(script, (plan) => {
         const plain = new ScriptedRun(plan)
         const folded = new ScriptedRun(plan, { foldPayloads: true })

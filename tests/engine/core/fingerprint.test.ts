@@ -17,8 +17,8 @@ describe('Fingerprint', () => {
     expect(fingerprintOf((fingerprint) => fingerprint.word(12))).toBe(once)
   })
 
-  test('the fingerprint depends on the order of the input words', () => {
-    fc.assert(
+  test('the fingerprint depends on the order of the input words', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer(), (a, b) => {
         fc.pre(a !== b)
         expect(fingerprintOf((f) => (f.word(a), f.word(b)))).not.toBe(fingerprintOf((f) => (f.word(b), f.word(a))))
@@ -26,7 +26,7 @@ describe('Fingerprint', () => {
     )
   })
 
-  test('depends on every event field, including the high bits of the time and sequence number', () => {
+  test('depends on every event field, including the high bits of the time and sequence number', async () => {
     const events = fc.record({
       time: fc.maxSafeNat(),
       sequence: fc.maxSafeNat(),
@@ -38,7 +38,7 @@ describe('Fingerprint', () => {
     type Event = typeof events extends fc.Arbitrary<infer T> ? T : never
     const hashEvent = ({ time, sequence, kind, node, peer, type }: Event): string =>
       fingerprintOf((f) => f.event(time, sequence, kind, node, peer, type))
-    fc.assert(
+    await fc.assert(
       fc.property(
         events,
         events,
@@ -75,8 +75,8 @@ describe('Fingerprint', () => {
     expect(new Set(hashes).size).toBe(5)
   })
 
-  test('unequal plain values have different fingerprints, even if they differ only in structure or type', () => {
-    fc.assert(
+  test('unequal plain values have different fingerprints, even if they differ only in structure or type', async () => {
+    await fc.assert(
       fc.property(plainData, plainData, (a, b) => {
         fc.pre(toExactJson(a) !== toExactJson(b))
         expect(fingerprintOf((f) => f.data(a))).not.toBe(fingerprintOf((f) => f.data(b)))

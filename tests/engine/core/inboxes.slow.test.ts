@@ -60,13 +60,13 @@ describe('bounded inbox', () => {
       expect(Math.abs(count / runs - 0.5)).toBeLessThan(4 * Math.sqrt(0.25 / runs))
   })
 
-  test('delivers or drops each packet exactly once under every policy', () => {
+  test('delivers or drops each packet exactly once under every policy', async () => {
     const inboxes = fc.record({
       capacity: fc.nat(5),
       service: fc.nat(20),
       policy: fc.constantFrom<Inbox['policy']>('drop-newest', 'drop-oldest', 'drop-random'),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(inboxes, fc.nat(30), (inbox, count) => {
         const { simulation, got, lost } = flood(inbox, count)
         expect([...numbers(got), ...lost].sort((a, b) => a - b)).toEqual(Array.from({ length: count }, (_, i) => i))

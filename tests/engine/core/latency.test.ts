@@ -22,10 +22,10 @@ function draw(model: LatencyModel, count: number): number[] {
 }
 
 describe('logNormalLatency', () => {
-  test('matches an arbitrary-precision reference, rounded to the nearest microsecond', () => {
+  test('matches an arbitrary-precision reference, rounded to the nearest microsecond', async () => {
     const numbers = new FixedPoint(300)
     const sigmas = fc.integer({ min: 0, max: 8 }).map((eighths) => eighths / 8)
-    fc.assert(
+    await fc.assert(
       fc.property(uniform, fc.integer({ min: 1, max: 100_000 }), sigmas, (value, medianMicros, sigma) => {
         const cell = BigInt(value * 2 ** 53)
         const z = numbers.normalQuantile(((2n * cell + 1n) * numbers.one) >> 54n, normalDeviate(value))
@@ -56,8 +56,8 @@ describe('withLinkLatencies', () => {
     { from: 3, to: 0, latency: uniformLatency(5, 6) },
   ])
 
-  test('applies overrides in both directions and uses the base model for other links', () => {
-    fc.assert(
+  test('applies overrides in both directions and uses the base model for other links', async () => {
+    await fc.assert(
       fc.property(fc.nat(9), fc.nat(9), uniform, (from, to, value) => {
         const micros = model.micros(from, to, () => value)
         const ends = `${Math.min(from, to)}-${Math.max(from, to)}`

@@ -24,11 +24,11 @@ describe('NAT mapping', () => {
     expect(nat.mappings(0).length).toBe(ports)
   })
 
-  test('a NAT preserves the internal port if it is free, and never assigns one port to two endpoints', () => {
+  test('a NAT preserves the internal port if it is free, and never assigns one port to two endpoints', async () => {
     const nat = createNat()
     expect(nat.outbound(inside, alice, 0)).toBe(4001)
     expect(nat.outbound(endpoint('10.0.0.3', 4001), alice, 0)).toBe(4002)
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(20), fc.nat(20), fc.nat(20)), { maxLength: 200 }),
         fc.constantFrom('preserving', 'sequential', 'random'),

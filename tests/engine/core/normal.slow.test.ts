@@ -19,8 +19,8 @@ const narrow = new FixedPoint(300)
 const ulps = 8
 
 describe('normalQuantile', () => {
-  test('is within 8 ULPs of the exact value for tail probabilities down to 1e-300', () => {
-    fc.assert(
+  test('is within 8 ULPs of the exact value for tail probabilities down to 1e-300', async () => {
+    await fc.assert(
       fc.property(anyTail, (p) => {
         const z = normalQuantile(p)
         expect(ulpsBetween(z, wide.normalQuantile(wide.of(p), z), wide)).toBeLessThanOrEqual(ulps)
@@ -29,8 +29,8 @@ describe('normalQuantile', () => {
     )
   })
 
-  test('is within 8 ULPs of the exact value for p from 0.001 to 0.999', () => {
-    fc.assert(
+  test('is within 8 ULPs of the exact value for p from 0.001 to 0.999', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0.001, max: 0.999, noNaN: true }), (p) => {
         const z = normalQuantile(p)
         expect(ulpsBetween(z, narrow.normalQuantile(narrow.of(p), z), narrow)).toBeLessThanOrEqual(ulps)
@@ -47,8 +47,8 @@ describe('normalQuantile', () => {
     }
   })
 
-  test('is antisymmetric around p = 0.5, where it returns 0', () => {
-    fc.assert(
+  test('is antisymmetric around p = 0.5, where it returns 0', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 30 }), (part) => {
         const p = part / 2 ** 32 // A power-of-two denominator makes 1 - p exact.
         expect(normalQuantile(1 - p)).toBe(-normalQuantile(p))
@@ -65,8 +65,8 @@ describe('normalQuantile', () => {
 describe('normalDeviate', () => {
   const last = (2 ** 53 - 1) / 2 ** 53
 
-  test("normalDeviate() is within 8 ULPs of the exact normal quantile at the midpoint of its input's probability interval", () => {
-    fc.assert(
+  test("normalDeviate() is within 8 ULPs of the exact normal quantile at the midpoint of its input's probability interval", async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.bigInt(0n, 2n ** 53n - 1n), fc.bigInt(0n, 1000n)), (cell) => {
         const z = normalDeviate(Number(cell) / 2 ** 53)
         const middle = ((2n * cell + 1n) * narrow.one) >> 54n
@@ -76,10 +76,10 @@ describe('normalDeviate', () => {
     )
   })
 
-  test('normalDeviate() is finite and symmetric over the whole input range', () => {
+  test('normalDeviate() is finite and symmetric over the whole input range', async () => {
     expect(normalDeviate(0)).toBeGreaterThan(-8.3)
     expect(normalDeviate(0)).toBeLessThan(-8.2)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt(0n, 2n ** 53n - 1n), (cell) => {
         const uniform = Number(cell) / 2 ** 53
         expect(normalDeviate(last - uniform)).toBe(-normalDeviate(uniform))
@@ -87,8 +87,8 @@ describe('normalDeviate', () => {
     )
   })
 
-  test('normalDeviate() is strictly increasing', () => {
-    fc.assert(
+  test('normalDeviate() is strictly increasing', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 31 - 2 }), (part) => {
         expect(normalDeviate((part + 1) / 2 ** 31)).toBeGreaterThan(normalDeviate(part / 2 ** 31))
       }),

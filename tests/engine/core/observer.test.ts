@@ -62,7 +62,7 @@ test('an observer that replaces a later one during a report takes effect at once
   expect(calls).toEqual(['new 1', 'new 2'])
 })
 
-test('the Spread observer matches a reference model for any sequence of publishes, deliveries, crashes, and restarts', () => {
+test('the Spread observer matches a reference model for any sequence of publishes, deliveries, crashes, and restarts', async () => {
   const id = fc.constantFrom('a', 'b')
   const step = fc.oneof(
     { weight: 1, arbitrary: fc.record({ kind: fc.constant('command' as const), node, id }) },
@@ -72,7 +72,7 @@ test('the Spread observer matches a reference model for any sequence of publishe
     },
     { weight: 2, arbitrary: fc.record({ kind: fc.constantFrom('crash' as const, 'restart' as const), node }) },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const spread = new Spread(size)
       const down = new Set<number>()
@@ -147,10 +147,10 @@ test('the Spread observer reports zero coverage when every node is down', () => 
   expect(spread.uninformed).toBe(0)
 })
 
-test('the PeerLinks observer counts a link only if both nodes report it, and forgets the links of a node that crashes', () => {
+test('the PeerLinks observer counts a link only if both nodes report it, and forgets the links of a node that crashes', async () => {
   const event = fc.constantFrom('connected', 'disconnected', 'learned', 'verified', 'forgot', 'crash', 'else')
   const step = fc.record({ event, node, peer: fc.nat(size) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const links = new PeerLinks(size, denseAddresses(size))
       const connected = range.map(() => new Set<number>())

@@ -29,9 +29,9 @@ describe('integer', () => {
     expect(deviateFromUniform(counts)).toBeLessThan(fairDeviate)
   })
 
-  test('returns an integer in [0, bound) for any valid bound', () => {
+  test('returns an integer in [0, bound) for any valid bound', async () => {
     const random = stream('range')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 32 }), (bound) => {
         const value = random.integer(bound)
         expect(Number.isInteger(value) && value >= 0 && value < bound).toBe(true)
@@ -117,9 +117,9 @@ describe('pick, sample, and shuffle', () => {
     expect(deviateFromUniform(counts)).toBeLessThan(fairDeviate)
   })
 
-  test('sample returns min(count, length) distinct items without modifying the input', () => {
+  test('sample returns min(count, length) distinct items without modifying the input', async () => {
     const random = stream('distinct')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(40), fc.nat(50), (length, count) => {
         const items = Array.from({ length }, (_, i) => i)
         const sample = random.sample(items, count)
@@ -131,9 +131,9 @@ describe('pick, sample, and shuffle', () => {
     )
   })
 
-  test('shuffle returns a permutation without modifying the input', () => {
+  test('shuffle returns a permutation without modifying the input', async () => {
     const random = stream('permutation')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(40), (length) => {
         const items = Array.from({ length }, (_, i) => i)
         expect(random.shuffle(items).sort((a, b) => a - b)).toEqual(items)

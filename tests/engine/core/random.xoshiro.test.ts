@@ -28,8 +28,8 @@ const word = fc.integer({ min: 0, max: 0xffffffff })
 const state = fc.tuple(word, word, word, word).filter((words) => words.some((value) => value !== 0))
 
 describe('xoshiro128**', () => {
-  test('matches the C reference implementation from any state', () => {
-    fc.assert(
+  test('matches the C reference implementation from any state', async () => {
+    await fc.assert(
       fc.property(state, (words) => {
         const expected = reference(words)
         const stream = new Stream(words)
@@ -38,8 +38,8 @@ describe('xoshiro128**', () => {
     )
   })
 
-  test('builds a 53-bit value from two 32-bit outputs, taking the high bits from the first output', () => {
-    fc.assert(
+  test('builds a 53-bit value from two 32-bit outputs, taking the high bits from the first output', async () => {
+    await fc.assert(
       fc.property(state, (words) => {
         const expected = reference(words)
         const high = BigInt(expected.next().value)

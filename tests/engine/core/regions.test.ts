@@ -31,8 +31,8 @@ describe('bitcoinRegions2019', () => {
 })
 
 describe('assignRegions', () => {
-  test('region assignments depend on the seed, and existing nodes keep their regions when a node is added', () => {
-    fc.assert(
+  test('region assignments depend on the seed, and existing nodes keep their regions when a node is added', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 1, max: 300 }), (seed, size) => {
         const regions = assignRegions(size, seed, bitcoinRegions2019)
         expect([...assignRegions(size + 1, seed, bitcoinRegions2019).subarray(0, size)]).toEqual([...regions])
@@ -97,9 +97,9 @@ describe('regionalLatency', () => {
     }
   })
 
-  test('returns a finite integer number of microseconds for any random value', () => {
+  test('returns a finite integer number of microseconds for any random value', async () => {
     const model = regionalLatency({ regions, table, jitter: 9.999 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt(0n, 2n ** 53n - 1n), fc.nat(4), fc.nat(4), (cell, from, to) => {
         const micros = model.micros(from, to, () => Number(cell) / 2 ** 53)
         expect(Number.isInteger(micros) && micros >= 0 && micros <= 1e15).toBe(true)

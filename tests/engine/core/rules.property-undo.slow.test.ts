@@ -22,8 +22,8 @@ function playWithBreaks(
 }
 
 describe('a temporary rule', () => {
-  test('a temporary rule has no effect on the run if no packets are sent while the rule is installed', () => {
-    fc.assert(
+  test('a temporary rule has no effect on the run if no packets are sent while the rule is installed', async () => {
+    await fc.assert(
       fc.property(script, fc.nat(1000), fc.nat(blockingRules.length - 1), (plan, pick, ruleIndex) => {
         // Use a baseline run to find the send times, and install the rule in a gap between two sends.
         const baseline = new ScriptedRun({ ...plan, inputs: [] })
@@ -51,10 +51,10 @@ describe('a temporary rule', () => {
     )
   })
 
-  test('a temporary rule changes the run if the rule drops packets', () => {
+  test('a temporary rule changes the run if the rule drops packets', async () => {
     // This guards against the previous property passing vacuously.
     let differing = 0
-    for (const plan of fc.sample(script, 100)) {
+    for (const plan of await fc.sample(script, { numRuns: 100 })) {
       const baseline = new ScriptedRun(plan).finish()
       const run = new ScriptedRun(plan)
       const undo = run.simulation.addRule(blockingRules[0]!())

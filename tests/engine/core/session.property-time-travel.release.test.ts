@@ -26,8 +26,8 @@ function copyOf(recorded: readonly Recorded<Input>[]): Recorded<Input>[] {
 const currentState = (session: ScriptSession): ReturnType<typeof snapshot> => snapshot(session.simulation)
 
 describe('Session with random scripts', () => {
-  test('produces the same state as applying the inputs directly to a simulation', () => {
-    fc.assert(
+  test('produces the same state as applying the inputs directly to a simulation', async () => {
+    await fc.assert(
       fc.property(script, (plan) => {
         expect(currentState(performed(plan))).toEqual(runDirectly(plan, horizon))
       }),
@@ -35,8 +35,8 @@ describe('Session with random scripts', () => {
     )
   })
 
-  test.each(['run', 'step'])('reproduces the original run when its recording is replayed with %s()', (method) => {
-    fc.assert(
+  test.each(['run', 'step'])('reproduces the original run when its recording is replayed with %s()', async (method) => {
+    await fc.assert(
       fc.property(script, (plan) => {
         const session = performed(plan)
         const replay = sessionOf(plan, copyOf(session.recorded))
@@ -49,8 +49,8 @@ describe('Session with random scripts', () => {
     )
   })
 
-  test('reproduces the original run from inputs that have times but no event numbers', () => {
-    fc.assert(
+  test('reproduces the original run from inputs that have times but no event numbers', async () => {
+    await fc.assert(
       fc.property(script, fc.boolean(), (plan, stepwise) => {
         const replay = sessionOf(plan, plan.inputs)
         if (stepwise) while (replay.step());
@@ -61,8 +61,8 @@ describe('Session with random scripts', () => {
     )
   })
 
-  test('seek() matches a direct run to the same time after any sequence of seeks', () => {
-    fc.assert(
+  test('seek() matches a direct run to the same time after any sequence of seeks', async () => {
+    await fc.assert(
       fc.property(script, fc.array(anyTime, { minLength: 1, maxLength: 4 }), (plan, times) => {
         const session = performed(plan)
         for (const time of times) {
@@ -76,8 +76,8 @@ describe('Session with random scripts', () => {
     )
   })
 
-  test('seekEvent() matches stepping to the same event', () => {
-    fc.assert(
+  test('seekEvent() matches stepping to the same event', async () => {
+    await fc.assert(
       fc.property(script, fc.array(fc.nat(10_000), { minLength: 1, maxLength: 4 }), (plan, picks) => {
         const session = performed(plan)
         const after = new Map<number, string>()
@@ -98,8 +98,8 @@ describe('Session with random scripts', () => {
 })
 
 describe('Session branching with random scripts', () => {
-  test("a branch starts in the original session's current state, and doesn't inherit the session's future inputs", () => {
-    fc.assert(
+  test("a branch starts in the original session's current state, and doesn't inherit the session's future inputs", async () => {
+    await fc.assert(
       fc.property(script, anyTime, (plan, time) => {
         const session = performed(plan)
         session.seek(time)
@@ -113,8 +113,8 @@ describe('Session branching with random scripts', () => {
     )
   })
 
-  test("a branch doesn't affect the original session or the inputs recorded after the branch point", () => {
-    fc.assert(
+  test("a branch doesn't affect the original session or the inputs recorded after the branch point", async () => {
+    await fc.assert(
       fc.property(script, anyTime, (plan, time) => {
         const session = performed(plan)
         session.seek(time)
@@ -129,8 +129,8 @@ describe('Session branching with random scripts', () => {
     )
   })
 
-  test('a branch created after seekEvent() starts at that event', () => {
-    fc.assert(
+  test('a branch created after seekEvent() starts at that event', async () => {
+    await fc.assert(
       fc.property(script, fc.nat(10_000), (plan, pick) => {
         const session = performed(plan)
         session.seekEvent(pick % (session.simulation.events + 1))
@@ -148,8 +148,8 @@ describe('Session branching with random scripts', () => {
     )
   })
 
-  test('performing an input after seeking backward discards all later recorded inputs', () => {
-    fc.assert(
+  test('performing an input after seeking backward discards all later recorded inputs', async () => {
+    await fc.assert(
       fc.property(script, anyTime, (plan, time) => {
         const session = performed(plan)
         session.seek(time)

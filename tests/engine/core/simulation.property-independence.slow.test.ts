@@ -91,8 +91,8 @@ function runWithFaults(simulation: Simulation): string[] {
 }
 
 describe('random stream isolation', () => {
-  test("extra random draws at one node don't affect any other node", () => {
-    fc.assert(
+  test("extra random draws at one node don't affect any other node", async () => {
+    await fc.assert(
       fc.property(network, fc.integer({ min: 1, max: 5 }), ({ seed, size, chosen }, draws) => {
         const lines = (extra: number): string[] => {
           const ledger: Ledger = new Map()
@@ -120,8 +120,8 @@ describe('packet randomness isolation', () => {
       .filter((line) => /send|drop|message/.test(line) && !line.includes(` ${node}→`))
       .map((line) => line.replace(/ #\d+| because of \d+/g, ''))
 
-  test("extra packets from one node don't change the loss, duplication, or latency of other nodes' packets", () => {
-    fc.assert(
+  test("extra packets from one node don't change the loss, duplication, or latency of other nodes' packets", async () => {
+    await fc.assert(
       fc.property(network, fc.integer({ min: 1, max: 5 }), ({ seed, size, chosen }, packets) => {
         const node = chosen % size
         const lines = (extra: number): string[] =>
@@ -144,8 +144,8 @@ describe('packet randomness isolation', () => {
     )
   })
 
-  test("an injected packet doesn't change what happens to the spoofed sender's own packets", () => {
-    fc.assert(
+  test("an injected packet doesn't change what happens to the spoofed sender's own packets", async () => {
+    await fc.assert(
       fc.property(network, ({ seed, size, chosen }) => {
         const lines = (inject: boolean): string[] => {
           const simulation = new Simulation({

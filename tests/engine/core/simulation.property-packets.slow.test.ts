@@ -92,8 +92,8 @@ class PacketTracker {
 }
 
 describe('packet invariants in random runs', () => {
-  test('the packet counters match the observed packets and are consistent with each other after every event', () => {
-    fc.assert(
+  test('the packet counters match the observed packets and are consistent with each other after every event', async () => {
+    await fc.assert(
       fc.property(script, (plan) => {
         const run = new ScriptedRun(plan)
         const { simulation } = run
@@ -117,8 +117,8 @@ describe('packet invariants in random runs', () => {
     )
   })
 
-  test('every copy of every packet is delivered or dropped exactly once, after it was sent', () => {
-    fc.assert(
+  test('every copy of every packet is delivered or dropped exactly once, after it was sent', async () => {
+    await fc.assert(
       fc.property(script, (plan) => {
         const run = new ScriptedRun(plan)
         const tracker = new PacketTracker(run)
@@ -135,8 +135,8 @@ describe('packet invariants in random runs', () => {
     )
   })
 
-  test('simulation.now equals the time of the current event and never decreases', () => {
-    fc.assert(
+  test('simulation.now equals the time of the current event and never decreases', async () => {
+    await fc.assert(
       fc.property(script, (plan) => {
         const run = new ScriptedRun(plan)
         const { simulation } = run
@@ -154,9 +154,9 @@ describe('packet invariants in random runs', () => {
     )
   })
 
-  test('the randomly generated runs send, drop, duplicate, and deliver enough packets to exercise the invariants', () => {
+  test('the randomly generated runs send, drop, duplicate, and deliver enough packets to exercise the invariants', async () => {
     const totals = { sent: 0, copied: 0, delivered: 0, dropped: 0, inFlight: 0 }
-    for (const plan of fc.sample(script, 200)) {
+    for (const plan of await fc.sample(script, { numRuns: 200 })) {
       const { packets } = new ScriptedRun(plan).finish().simulation
       for (const key of Object.keys(totals) as (keyof typeof totals)[]) totals[key] += packets[key]
     }

@@ -33,8 +33,8 @@ const generators: readonly (readonly [name: string, make: Generator, degrees: re
   ]
 
 describe.each(generators)('%s', (_name, make, allowed, directed) => {
-  test('has the requested size, no self-loops or duplicate edges, and symmetric edges unless directed', () => {
-    fc.assert(
+  test('has the requested size, no self-loops or duplicate edges, and symmetric edges unless directed', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...allowed), fc.nat(1_000_000), (degree, seed) => {
         const topology = make(20, degree, deriveStream(seed, 'graph'))
         expect(topology.size).toBe(20)

@@ -13,8 +13,8 @@ const shapes: readonly (readonly [name: string, make: (size: number) => Topology
 ]
 
 describe.each(shapes)('%s', (_name, make, smallest) => {
-  test('has the requested size, symmetric edges, and no self-loops or duplicates', () => {
-    fc.assert(
+  test('has the requested size, symmetric edges, and no self-loops or duplicates', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: smallest, max: 60 }), (size) => {
         const topology = make(size)
         expect(topology.size).toBe(size)
@@ -24,16 +24,16 @@ describe.each(shapes)('%s', (_name, make, smallest) => {
     )
   })
 
-  test('the generated graph is connected', () => {
-    fc.assert(
+  test('the generated graph is connected', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: smallest, max: 60 }), (size) => {
         expect(isConnected(make(size))).toBe(true)
       }),
     )
   })
 
-  test('returns consistent results from neighbors(), neighborList(), and degree()', () => {
-    fc.assert(
+  test('returns consistent results from neighbors(), neighborList(), and degree()', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: smallest, max: 60 }), (size) => {
         const topology = make(size)
         for (const [node, row] of adjacencyLists(topology).entries()) {
@@ -147,12 +147,12 @@ describe('topologyFromEdges', () => {
     expect(edgeCount(topology)).toBe(1)
   })
 
-  test("doesn't depend on the order of the edges", () => {
+  test("doesn't depend on the order of the edges", async () => {
     const edges = fc.uniqueArray(
       fc.tuple(fc.nat(8), fc.nat(8)).filter(([a, b]) => a !== b),
       { maxLength: 20 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(edges, fc.boolean(), (list, directed) => {
         const backwards = [...list].reverse()
         expect(adjacencyLists(topologyFromEdges(9, list, { directed }))).toEqual(

@@ -87,8 +87,8 @@ describe('Trace', () => {
     }
   })
 
-  test('a trace that exceeds its size limit keeps the earliest records, samples the later ones evenly, and calls onSampling once', () => {
-    fc.assert(
+  test('a trace that exceeds its size limit keeps the earliest records, samples the later ones evenly, and calls onSampling once', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 40 }), fc.nat(300), (limit, count) => {
         let warnings = 0
         const trace = new Trace({ limit, onSampling: () => warnings++ })

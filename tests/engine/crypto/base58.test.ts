@@ -11,9 +11,9 @@ test('bytesToBase58 matches the published test vectors', () => {
   for (const [bytes, text] of vectors) expect(bytesToBase58(Buffer.from(bytes, 'latin1'))).toBe(text)
 })
 
-test('base58 round-trips bytes with leading zeros, and decoding rejects invalid characters', () => {
+test('base58 round-trips bytes with leading zeros, and decoding rejects invalid characters', async () => {
   const withZeros = fc.tuple(fc.nat(3), fc.uint8Array({ maxLength: 40 }))
-  fc.assert(
+  await fc.assert(
     fc.property(withZeros, fc.constantFrom('0', 'O', 'I', 'l', ' ', 'ä'), ([zeros, rest], invalidCharacter) => {
       const bytes = Uint8Array.of(...Array<number>(zeros).fill(0), ...rest)
       fc.pre(bytes.length > 0)

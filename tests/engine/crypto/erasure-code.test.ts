@@ -1,17 +1,17 @@
 import { ErasureCode } from '@peerlab/engine'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
-test('any k of the n encoded pieces are enough to recover the data and rebuild a missing piece', () => {
+test('any k of the n encoded pieces are enough to recover the data and rebuild a missing piece', async () => {
   const sizes = fc.integer({ min: 1, max: 40 }).chain((needed) =>
     fc.record({
       needed: fc.constant(needed),
       total: fc.integer({ min: needed, max: 256 }),
       data: fc.uint8Array({ maxLength: 100 }),
-      order: fc.infiniteStream(fc.nat()),
+      order: fc.iterator(fc.nat(), { minLength: Infinity }),
     }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, ({ needed, total, data, order }) => {
       const code = new ErasureCode({ needed, total })
       const pieces = code.encode(data)

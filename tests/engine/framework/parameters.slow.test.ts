@@ -80,9 +80,9 @@ describe('parameter parsing', () => {
     ...Object.values(scenario.actions).flatMap((action) => Object.entries(action.parameters)),
   ])
 
-  test('round-trips the values of every parameter in every scenario', () => {
+  test('round-trips the values of every parameter in every scenario', async () => {
     for (const [name, parameter] of all) {
-      fc.assert(
+      await fc.assert(
         fc.property(allowedValue(parameter), (value) => {
           expect(parseParameter(name, parameter, formatParameter(parameter, value))).toEqual(value)
         }),

@@ -70,10 +70,10 @@ test('the fuzzer fails a node that floods the network, but tolerates a few extra
   })
 })
 
-test('the fuzzer mutates a message by changing its type, or by changing or removing at most one other field', () => {
+test('the fuzzer mutates a message by changing its type, or by changing or removing at most one other field', async () => {
   const message = fc.dictionary(fc.constantFrom('a', 'b', 'c'), plainData, { minKeys: 1, noNullPrototype: true })
   const kinds = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(message, fc.nat(), (fields, seed) => {
       const before: { readonly [name: string]: unknown } = { ...fields, type: 'known' }
       const after = mutateMessage(before as unknown as Message, deriveStream(seed, 'change')) as typeof before

@@ -23,8 +23,8 @@ test('shrinking reduces one parameter at a time (preloaded state, network size, 
   expect([...smallerSpecs(spec)]).toEqual([])
 })
 
-test('shrinks a regular graph only to valid combinations of size and degree', () => {
-  fc.assert(
+test('shrinks a regular graph only to valid combinations of size and degree', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 3, max: 60 }), fc.integer({ min: 1, max: 12 }), (size, degree) => {
       for (const { parameters } of stepsOf({ size, degree })) {
         const smaller = parameters as { readonly size: number; readonly degree: number }

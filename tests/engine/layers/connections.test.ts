@@ -195,7 +195,7 @@ describe('Connections', () => {
 })
 
 describe('connection slots', () => {
-  test('connection counts never exceed the slot limits under packet loss, duplication, and crashes', () => {
+  test('connection counts never exceed the slot limits under packet loss, duplication, and crashes', async () => {
     const acts = fc.array(
       fc.record({
         time: fc.nat(60_000),
@@ -214,7 +214,7 @@ describe('connection slots', () => {
       { maxLength: 60 },
     )
     const limits = fc.record({ maxOutbound: fc.nat(3), maxInbound: fc.nat(3) })
-    fc.assert(
+    await fc.assert(
       fc.property(acts, limits, fc.constantFrom(0, 0.3), fc.nat(1000), (list, options, faultRate, seed) => {
         const { simulation, nodes, command } = network({ size: 6, options, seed })
         const undo = [loss(faultRate), duplication(faultRate)].map((rule) => simulation.addRule(rule))
@@ -295,8 +295,8 @@ describe('an attacker with a spoofed address', () => {
   })
 })
 
-test('Connections drops malformed packets, whether or not the sender is connected', () => {
-  fc.assert(
+test('Connections drops malformed packets, whether or not the sender is connected', async () => {
+  await fc.assert(
     fc.property(fc.object({ maxDepth: 1 }), fc.boolean(), (fields, isConnected) => {
       const { simulation, nodes, command } = network()
       if (isConnected) command(0, 'dial', 1)

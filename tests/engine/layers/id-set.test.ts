@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { IdSet } from '@peerlab/engine'
 import { fc } from '../../support/fast-check.ts'
 
-test('IdSet behaves like a Set for any sequence of additions and lookups', () => {
+test('IdSet behaves like a Set for any sequence of additions and lookups', async () => {
   const id = fc.constantFrom('', 'a', 'b', 'c', '__proto__')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(id), (ids) => {
       const set = new IdSet()
       const model = new Set<string>()

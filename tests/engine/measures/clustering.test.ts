@@ -44,8 +44,8 @@ describe('clustering', () => {
   const random = deriveStream(6, 'clustering')
   const largerGraphs = [randomOut(80, 5, random), scaleFree(80, 6, random), randomGraph(60, 40, random)]
 
-  test('matches brute force on random graphs, regardless of link direction', () => {
-    fc.assert(
+  test('matches brute force on random graphs, regardless of link direction', async () => {
+    await fc.assert(
       fc.property(someGraph, (topology) => {
         const expected = bruteForce(topology)
         const found = clustering(topology)

@@ -7,8 +7,8 @@ const share = fc.nat(999).map((thousandths) => thousandths / 1000)
 const age = fc.double({ min: 0, max: 60 * 24 * 60 * minute, noNaN: true })
 
 describe('predictedEclipse', () => {
-  test('the eclipse probability is f^8 when the attacker owns a fraction f of the table and all addresses have the same age', () => {
-    fc.assert(
+  test('the eclipse probability is f^8 when the attacker owns a fraction f of the table and all addresses have the same age', async () => {
+    await fc.assert(
       fc.property(share, age, (share, age) => {
         const predicted = predictedEclipse({ share, connectedShare: 0, round: age, duration: age })
         expect(predicted).toBeCloseTo(captureOdds(share), 9)

@@ -130,9 +130,9 @@ test('erasure-coded durability matches the Poisson CDF, and repair traffic match
   expect(repairTraffic({ needed: 2, total: 8, repairAt: 4, lifetime: 10 })).toBeCloseTo(6 / (20 * Math.log(2)), 12)
 })
 
-test("allocateReplicas() gives every item at least one replica, and rounds each item's proportional share by less than one replica", () => {
+test("allocateReplicas() gives every item at least one replica, and rounds each item's proportional share by less than one replica", async () => {
   const demand = fc.array(fc.integer({ min: 1, max: 50 }), { minLength: 1, maxLength: 8 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('equal', 'demand', 'root'), demand, fc.nat(60), (rule, wanted, more) => {
       const total = wanted.length + more
       const copies = allocateReplicas(rule, wanted, total)

@@ -61,8 +61,8 @@ describe('fragmentAvailability', () => {
     return sum
   }
 
-  test('matches exhaustive enumeration', () => {
-    fc.assert(
+  test('matches exhaustive enumeration', async () => {
+    await fc.assert(
       fc.property(fc.nat(10), fc.nat(11), share, (total, any, up) => {
         const needed = any % (total + 2)
         expect(Math.abs(fragmentAvailability(needed, total, up) - enumerate(needed, total, up))).toBeLessThan(1e-13)
@@ -71,8 +71,8 @@ describe('fragmentAvailability', () => {
     )
   })
 
-  test('availability and unavailability add up to 1, and very small probabilities stay precise', () => {
-    fc.assert(
+  test('availability and unavailability add up to 1, and very small probabilities stay precise', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2000 }), fc.nat(2000), share, (total, any, up) => {
         const needed = any % (total + 1)
         const both = fragmentAvailability(needed, total, up) + fragmentAvailability(total - needed + 1, total, 1 - up)
@@ -98,8 +98,8 @@ describe('fragmentAvailability', () => {
     expect(Math.abs(fragmentAvailability(100, 100, 0.01) / 1e-200 - 1)).toBeLessThan(1e-12)
   })
 
-  test('reduces to the replication formula when one fragment is enough', () => {
-    fc.assert(
+  test('reduces to the replication formula when one fragment is enough', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 60 }), share, (replicas, up) => {
         expect(Math.abs(replicationAvailability(replicas, up) - (1 - (1 - up) ** replicas))).toBeLessThan(1e-13)
       }),

@@ -16,8 +16,8 @@ import { line } from '../../support/graphs.ts'
 import { allDistances, someGraph } from '../../support/small-graphs.ts'
 
 describe('pathLength', () => {
-  test('matches the brute-force mean over all connected pairs', () => {
-    fc.assert(
+  test('matches the brute-force mean over all connected pairs', async () => {
+    await fc.assert(
       fc.property(someGraph, (topology) => {
         const { size } = topology
         const paths = allDistances(topology)
@@ -87,8 +87,8 @@ describe('pathLength', () => {
 })
 
 describe('diameterAtLeast', () => {
-  test("diameterAtLeast() returns the length of an actual shortest path that's at least as long as any from the start node", () => {
-    fc.assert(
+  test("diameterAtLeast() returns the length of an actual shortest path that's at least as long as any from the start node", async () => {
+    await fc.assert(
       fc.property(someGraph, fc.nat(8), (topology, any) => {
         const start = any % topology.size
         const paths = allDistances(topology)
@@ -102,8 +102,8 @@ describe('diameterAtLeast', () => {
     )
   })
 
-  test('diameterAtLeast() is exact on a tree from any start node', () => {
-    fc.assert(
+  test('diameterAtLeast() is exact on a tree from any start node', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(100), { maxLength: 60 }), fc.nat(59), (parents, any) => {
         const size = parents.length + 1
         const tree = topologyFromEdges(

@@ -11,8 +11,8 @@ describe('componentSizes', () => {
     expect(componentSizes(ring(8), () => false)).toEqual([])
   })
 
-  test('matches the pairs that can reach each other in random graphs, regardless of link direction', () => {
-    fc.assert(
+  test('matches the pairs that can reach each other in random graphs, regardless of link direction', async () => {
+    await fc.assert(
       fc.property(someGraph, (topology) => {
         const edges = adjacencyLists(topology).flatMap((row, from) => row.map((to) => [from, to] as const))
         const rows = allDistances(topologyFromEdges(topology.size, edges)).map((row) => row.map(Number.isFinite))
@@ -30,8 +30,8 @@ describe('distancesFrom', () => {
     expect(() => distancesFrom(ring(5), -1)).toThrow('start is -1')
   })
 
-  test('matches Floyd–Warshall on random graphs, with -1 for unreachable nodes', () => {
-    fc.assert(
+  test('matches Floyd–Warshall on random graphs, with -1 for unreachable nodes', async () => {
+    await fc.assert(
       fc.property(someGraph, (topology) => {
         const expected = allDistances(topology).map((row) => row.map((hops) => (hops === Infinity ? -1 : hops)))
         expect(expected.map((_, start) => [...distancesFrom(topology, start)])).toEqual(expected)
@@ -45,8 +45,8 @@ describe('distancesFrom', () => {
   })
 })
 
-test('out-degrees and in-degrees match the adjacency lists', () => {
-  fc.assert(
+test('out-degrees and in-degrees match the adjacency lists', async () => {
+  await fc.assert(
     fc.property(someGraph, (topology) => {
       const rows = adjacencyLists(topology)
       expect([...degrees(topology)]).toEqual(rows.map((row) => row.length))
@@ -66,8 +66,8 @@ describe('degreeDistribution', () => {
     expect(degreeDistribution(degrees(complete(1)))).toMatchObject({ min: 0, max: 0, mean: 0, variance: 0 })
   })
 
-  test('accounts for every node and link in a random graph', () => {
-    fc.assert(
+  test('accounts for every node and link in a random graph', async () => {
+    await fc.assert(
       fc.property(someGraph, (topology) => {
         const { counts, min, max, mean } = degreeDistribution(inDegrees(topology))
         const values = [...inDegrees(topology)]

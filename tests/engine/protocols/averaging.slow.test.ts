@@ -168,7 +168,7 @@ describe('averaging with Byzantine peers', () => {
     expect(Math.abs(run.nodes[1]!.value - value)).toBeLessThan(50)
   })
 
-  test('a node reports malformed messages without changing its estimate or crashing', () => {
+  test('a node reports malformed messages without changing its estimate or crashing', async () => {
     const message = fc.oneof(
       fc.record({
         type: fc.constantFrom('offer', 'settle'),
@@ -184,7 +184,7 @@ describe('averaging with Byzantine peers', () => {
         { type: 'hello' },
       ),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(message, { minLength: 1, maxLength: 10 }), (messages) => {
         const isOffer = ({ type, time, value }: { type: string; time?: unknown; value?: unknown }): boolean =>
           type === 'offer' && typeof time === 'number' && time >= 0 && typeof value === 'number'

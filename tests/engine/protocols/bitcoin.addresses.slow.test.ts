@@ -121,7 +121,7 @@ describe('handling an addr message', () => {
   })
 })
 
-test("malformed messages never change a Bitcoin node's table or crash it", () => {
+test("malformed messages never change a Bitcoin node's table or crash it", async () => {
   const record = fc.record({
     endpoint: fc.oneof(fc.constant('20.1.2.3:8333'), plainData),
     seen: fc.oneof(fc.integer({ min: -1e9, max: 1e9 }), plainData),
@@ -130,7 +130,7 @@ test("malformed messages never change a Bitcoin node's table or crash it", () =>
     type: fc.constantFrom('addr', 'getaddr', 'version', ''),
     addresses: fc.oneof(fc.array(record, { maxLength: 5 }), plainData),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message, { minLength: 1, maxLength: 4 }), (messages) => {
       const run = networkWithScriptedPeers({ strangers: strangers(1), honest: 4, seeds: 2 })
       const before = contents(run.nodes[0]!.table)

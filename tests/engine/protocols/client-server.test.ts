@@ -93,13 +93,13 @@ describe('FileClient', () => {
     }
   })
 
-  test('completes the download despite packet loss and duplication', () => {
+  test('completes the download despite packet loss and duplication', async () => {
     const lossy = fc.record({
       seed: fc.nat(1e6),
       share: fc.double({ min: 0, max: 0.5, noNaN: true }),
       doubles: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(lossy, ({ seed, share, doubles: duplicates }) => {
         const twice: Rule = { name: 'twice', judge: () => ({ kind: 'duplicate', copies: 1 }) }
         const { simulation, isDone, count } = download({

@@ -66,8 +66,8 @@ function crashAtRandom({ simulation }: Overlay, count: number): void {
 }
 
 describe("a node's partial view", () => {
-  test("a node's view never exceeds viewSize or includes the node itself, despite packet loss, duplication, and crashes", () => {
-    fc.assert(
+  test("a node's view never exceeds viewSize or includes the node itself, despite packet loss, duplication, and crashes", async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           seed: fc.nat(),
@@ -238,7 +238,7 @@ describe('malicious peers', () => {
     expect([...run.nodes[1]!.view.keys()].some((peer) => peer >= 1_000_000)).toBe(false)
   })
 
-  test('malformed messages cannot change a view or crash a node', () => {
+  test('malformed messages cannot change a view or crash a node', async () => {
     const entry = fc.record({ address: fc.oneof(fc.nat(9), plainData), age: fc.oneof(fc.nat(9), plainData) })
     const message = fc.record({
       type: fc.constantFrom('shuffle', 'shuffle-reply', 'nonsense'),
@@ -254,7 +254,7 @@ describe('malicious peers', () => {
       entries.every(
         (each) => isCount(each?.address) && each.address < 2 ** 48 && isCount(each.age) && each.age <= 2 ** 31,
       )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(message, { minLength: 1, maxLength: 8 }), (messages) => {
         const run = overlay({ topology: ring(4) })
         const before = [...run.nodes[1]!.view]

@@ -29,8 +29,8 @@ const floods = fc
     return { topology, origin: origin % size, ttl, distances: [...distancesFrom(topology, origin % size)] }
   })
 
-test('a flood is delivered once to exactly the nodes within ttl hops, and never sent back to the previous hop', () => {
-  fc.assert(
+test('a flood is delivered once to exactly the nodes within ttl hops, and never sent back to the previous hop', async () => {
+  await fc.assert(
     fc.property(floods, ({ topology, origin, ttl, distances }) => {
       const { delivered, duplicates, packets } = flood(topology, origin, ttl)
       expect(delivered).toEqual(distances.map((distance) => (distance >= 0 && distance <= ttl ? 1 : 0)))

@@ -117,9 +117,9 @@ describe('GethTable subnet limits', () => {
     for (let i = 1; i <= 12; i++) expect(table.add(nodeAt(0, endpointOf(`192.168.1.${i}:30303`)))).toBe('added')
   })
 
-  test('subnet limits hold for any sequence of additions and removals', () => {
+  test('subnet limits hold for any sequence of additions and removals', async () => {
     const step = fc.record({ bit: fc.nat(20), host: fc.nat(400), isGone: fc.boolean(), which: fc.nat() })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 300, size: 'max' }), (steps) => {
         const table = new GethTable(self)
         for (const { bit, host, isGone, which } of steps) {

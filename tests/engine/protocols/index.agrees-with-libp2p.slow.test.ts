@@ -18,7 +18,7 @@ import {
   protocolTable,
   type Contact,
 } from '@peerlab/engine/protocols'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createLibp2p } from 'libp2p'
 import { describe, expect, test, vi } from 'vitest'
 import { layers as slideLayers } from '../../../slides/06-libp2p/code/node.ts'
@@ -63,7 +63,7 @@ describe('multiaddr compatibility with js-libp2p', () => {
     expect(parseMultiaddr(text)).toHaveProperty('reason')
   })
 
-  test('random multiaddrs have identical binary encodings and decode to the same components', () => {
+  test('random multiaddrs have identical binary encodings and decode to the same components', async () => {
     const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length })
     const textOf = (protocol: string, value: Iterable<number>): string =>
       protocolTable.find(({ name }) => name === protocol)!.toText(Uint8Array.from(value))!
@@ -89,7 +89,7 @@ describe('multiaddr compatibility with js-libp2p', () => {
     const component = fc
       .constantFrom(...protocolTable)
       .chain((entry) => (values[entry.name] ?? fc.constant('')).map((value) => ({ protocol: entry.name, value })))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(component, { minLength: 1, maxLength: 6 }), (components) => {
         const text = formatMultiaddr(components)
         const real = multiaddr(text)

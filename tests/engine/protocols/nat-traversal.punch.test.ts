@@ -36,8 +36,8 @@ function dropFirst(type: string, count: number): Rule {
 }
 
 describe('probe timing', () => {
-  test('with asymmetric latency, the first probes are offset by the one-way delay minus half the round-trip time', () => {
-    fc.assert(
+  test('with asymmetric latency, the first probes are offset by the one-way delay minus half the round-trip time', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 4, maxLength: 4 }), (latencies) => {
         const [toRelay, toAlice, fromAlice, toBob] = latencies as [number, number, number, number]
         const latency = withLinkLatencies(
@@ -110,8 +110,8 @@ describe('hole punching', () => {
     expect(sent.filter(isProbe)).toEqual([])
   })
 
-  test('both peers agree on the outcome of hole punching despite 10% packet loss and duplication', () => {
-    fc.assert(
+  test('both peers agree on the outcome of hole punching despite 10% packet loss and duplication', async () => {
+    await fc.assert(
       fc.property(fc.nat(1e6), fc.boolean(), (seed, isPunchable) => {
         const run = punchRun({ simulation: { seed }, ...(isPunchable ? {} : { nats: symmetric }) })
         run.simulation.runUntil(5000)

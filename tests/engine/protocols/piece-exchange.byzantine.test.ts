@@ -168,8 +168,8 @@ describe('fuzzed peer messages', () => {
     data: fc.constantFrom<Data>(new Uint8Array(100), new Uint8Array(0), 'data'),
   })
 
-  test('fuzzed messages never crash an honest node, corrupt its data, or prevent it from finishing', () => {
-    fc.assert(
+  test('fuzzed messages never crash an honest node, corrupt its data, or prevent it from finishing', async () => {
+    await fc.assert(
       fc.property(fc.array(message, { minLength: 1, maxLength: 40 }), (list) => {
         const fuzzer = node(() => {
           let sentCount = 0

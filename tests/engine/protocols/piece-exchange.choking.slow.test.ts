@@ -40,8 +40,8 @@ describe('Choker', () => {
     maxLength: 12,
   })
 
-  test('up to four interested peers are unchoked, and all but one of them are the fastest peers', () => {
-    fc.assert(
+  test('up to four interested peers are unchoked, and all but one of them are the fastest peers', async () => {
+    await fc.assert(
       fc.property(peerStates, fc.boolean(), (made, isSeed) => {
         const peers = made.map((each, address) => peer(address, each))
         const chosen = choker(peers).choose(isSeed, 0)

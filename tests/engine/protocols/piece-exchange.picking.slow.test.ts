@@ -21,8 +21,8 @@ const never = (): boolean => false
 describe('PieceSet', () => {
   const flags = fc.array(fc.boolean(), { minLength: 1, maxLength: 40 })
 
-  test('round-trips through its bitfield encoding', () => {
-    fc.assert(
+  test('round-trips through its bitfield encoding', async () => {
+    await fc.assert(
       fc.property(flags, (list) => {
         const set = PieceSet.read(setOf(list).toBytes(), list.length)!
         expect(list.map((_, piece) => set.has(piece))).toEqual(list)
@@ -54,8 +54,8 @@ describe('Picker', () => {
   const size = 12
   const row = fc.array(fc.boolean(), { minLength: size, maxLength: size })
 
-  test('the picker chooses the rarest piece that the peer has and that the node neither has nor has requested', () => {
-    fc.assert(
+  test('the picker chooses the rarest piece that the peer has and that the node neither has nor has requested', async () => {
+    await fc.assert(
       fc.property(fc.array(row, { minLength: 1, maxLength: 6 }), row, row, (peers, owned, asked) => {
         owned[0] = true // Skip the first piece, which is picked at random.
         const own = setOf(owned)

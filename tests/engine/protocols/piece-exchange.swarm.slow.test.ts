@@ -36,7 +36,7 @@ describe('PieceExchange swarm', () => {
     expect(new SwarmNetwork({ pieces: 1, pieceLength: 1 }).runUntil(minute).isDone).toBe(true)
   })
 
-  test('every node finishes despite packet loss, duplication, delay, reordering, and churn', () => {
+  test('every node finishes despite packet loss, duplication, delay, reordering, and churn', async () => {
     const faults = fc.record({
       seed: fc.nat(1e6),
       share: fc.double({ min: 0, max: 0.3, noNaN: true }),
@@ -46,7 +46,7 @@ describe('PieceExchange swarm', () => {
       persistent: fc.boolean(),
       degree: fc.constantFrom(3, 7),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(faults, ({ seed, share, doubles, shuffle, churn, persistent, degree }) => {
         const topology = randomRegular(8, degree, deriveStream(seed, 'topology'))
         // Each piece takes 10 s to upload, so that faults happen mid-download.
@@ -153,9 +153,9 @@ describe('piece availability without a seed', () => {
     expect(types).toEqual(new Set(['keep-alive']))
   })
 
-  test('every node ends up with the union of the initial pieces', () => {
+  test('every node ends up with the union of the initial pieces', async () => {
     const gaps = fc.array(fc.array(fc.boolean(), { minLength: 10, maxLength: 10 }), { minLength: 4, maxLength: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(gaps, (has) => {
         const swarm = new SwarmNetwork({
           size: 4,

@@ -20,8 +20,8 @@ const holdersOf = ({ nodes, simulation }: Network<Replication>, id: string): num
   nodes.flatMap((node, at) => (simulation.isUp(at) && node.objects.has(id) ? [at] : []))
 
 describe('Replication', () => {
-  test('creates exactly the requested number of replicas, or one per node in a small network', () => {
-    fc.assert(
+  test('creates exactly the requested number of replicas, or one per node in a small network', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 2, max: 12 }), fc.integer({ min: 1, max: 6 }), (seed, size, copies) => {
         const net = network(seed, size, { copies })
         put(net.simulation, seed % size, 'a')

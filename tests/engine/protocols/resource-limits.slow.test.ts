@@ -32,14 +32,14 @@ describe('ResourceManager', () => {
     expect(manager.reserve(3, 'memory', 'inbound', 1)).toBe('system-limit')
   })
 
-  test('never exceeds a limit, and returns to zero usage once everything is released', () => {
+  test('never exceeds a limit, and returns to zero usage once everything is released', async () => {
     const step = fc.record({
       peer: fc.nat(30),
       resource: fc.constantFrom('connection' as const, 'stream' as const, 'memory' as const),
       direction: fc.constantFrom('inbound' as const, 'outbound' as const),
       amount: fc.integer({ min: 1, max: 600 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 100, size: 'max' }), (steps) => {
         const manager = new ResourceManager()
         const held: typeof steps = []

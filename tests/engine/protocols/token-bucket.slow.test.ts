@@ -22,8 +22,8 @@ const requests = fc.array(
 const micros = (millis: number): bigint => BigInt(Math.round(millis * 1000))
 
 describe('TokenBucket', () => {
-  test('matches an exact BigInt model for arbitrary request times', () => {
-    fc.assert(
+  test('matches an exact BigInt model for arbitrary request times', async () => {
+    await fc.assert(
       fc.property(options, requests, (options, requests) => {
         const bucket = new TokenBucket(options)
         // Scale the level by `per` so that it stays an integer.
@@ -46,8 +46,8 @@ describe('TokenBucket', () => {
     )
   })
 
-  test('timeUntil() predicts to the microsecond when enough tokens will be available', () => {
-    fc.assert(
+  test('timeUntil() predicts to the microsecond when enough tokens will be available', async () => {
+    await fc.assert(
       fc.property(options, fc.nat(10_000_000), fc.integer({ min: 1, max: 2500 }), (options, time, count) => {
         const bucket = new TokenBucket(options)
         const now = time / 1000

@@ -4,8 +4,8 @@ import { cases, fc } from '../../support/fast-check.ts'
 import { runSpec } from '../../support/specs.ts'
 
 describe('a run link', () => {
-  test('a link round-trips any run spec, using only characters that are safe in chat, URLs, and double quotes', () => {
-    fc.assert(
+  test('a link round-trips any run spec, using only characters that are safe in chat, URLs, and double quotes', async () => {
+    await fc.assert(
       fc.property(runSpec, (spec) => {
         const link = toLink(spec)
         expect(link).toMatch(/^peerlab:[a-z-]+\?[-\w.~@,:%;=]+$/)
@@ -31,8 +31,8 @@ describe('a run link', () => {
 
   test.each(Object.entries(manglings))(
     'a link in either the peerlab: or the URL form is parsed correctly when it arrives %s',
-    (_name, change) => {
-      fc.assert(
+    async (_name, change) => {
+      await fc.assert(
         fc.property(runSpec, fc.constantFrom(...playgrounds), (spec, playground) => {
           // If only the separators get escaped, a value that contains %25, %26, or %3B is ambiguous, so skip those
           // links.
@@ -129,7 +129,7 @@ test.each([
   expect(fromLink(link)).toEqual({ scenario: 'gossip', seed: 7, parameters: { size: 12 }, actions: [] })
 })
 
-test('parsing arbitrary text as a link never throws anything but a RangeError', () => {
+test('parsing arbitrary text as a link never throws anything but a RangeError', async () => {
   const syntax = 'peerlab: gossip hello ? & = % %7B ~ @ + seed seed=1 size= do= crash {} {"node":1} at= 1 . -'
   const pieces = fc.constantFrom(...syntax.split(' '), '__proto__', 'é', '\u{1F600}', '\ud800', '\0', ' ')
   const text = fc.oneof(
@@ -141,7 +141,7 @@ test('parsing arbitrary text as a link never throws anything but a RangeError', 
       return link.slice(0, at) + piece + link.slice(at + 1)
     }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(text, (link) => {
       try {
         const spec = fromLink(link)

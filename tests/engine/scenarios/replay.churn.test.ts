@@ -17,8 +17,8 @@ const change = fc.record(
 const changeList = fc.array(change, { maxLength: 30 }).map((list) => list.sort((a, b) => a.time - b.time))
 
 describe('replayChurn', () => {
-  test('applies the listed changes at their times and in order', () => {
-    fc.assert(
+  test('applies the listed changes at their times and in order', async () => {
+    await fc.assert(
       fc.property(changeList, (list) => {
         const simulation = startedSimulation({ topology: ring(size) })
         const changes = changesOf(simulation)

@@ -46,14 +46,14 @@ test.each([
   expect(onPacket).not.toHaveBeenCalled()
 })
 
-test('drops a node that sends random bytes', () => {
+test('drops a node that sends random bytes', async () => {
   const isDropped = (bytes: Uint8Array): boolean => {
     now += 1000
     const peer = rawPeer(hub)
     peer.send(bytes)
     return peer.last('drop')?.['reason'] === 'malformed'
   }
-  fc.assert(fc.property(fc.uint8Array(), isDropped), cases(200))
+  await fc.assert(fc.property(fc.uint8Array(), isDropped), cases(200))
 })
 
 test.each([

@@ -34,8 +34,8 @@ function read(reader: FrameReader, bytes: Uint8Array): Uint8Array[] {
 }
 
 describe('the live wire codec', () => {
-  it('round-trips any message and preserves key order', () => {
-    fc.assert(
+  it('round-trips any message and preserves key order', async () => {
+    await fc.assert(
       fc.property(message, (sent) => {
         expect(toExactJson(decodeMessage(frameBody(encodeFrame(sent))))).toBe(toExactJson(sent))
       }),
@@ -81,8 +81,8 @@ describe('the live wire codec', () => {
     expect(() => decodeMessage(frameBody(frame))).not.toThrow()
   })
 
-  it('reassembles frames from arbitrary chunk boundaries', () => {
-    fc.assert(
+  it('reassembles frames from arbitrary chunk boundaries', async () => {
+    await fc.assert(
       fc.property(
         fc.array(message, { maxLength: 5 }),
         fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }),
@@ -139,7 +139,7 @@ describe('the live wire codec', () => {
     expect(() => decodeMessage(fromHex(`a2 64 74797065 61 61 61 62 ${'81'.repeat(30)} 80`))).not.toThrow()
   })
 
-  it('decoding arbitrary bytes either returns a canonical message or throws MalformedFrame', () => {
+  it('decoding arbitrary bytes either returns a canonical message or throws MalformedFrame', async () => {
     const anyBytes = fc.oneof(
       fc.uint8Array({ maxLength: 60 }),
       // Corrupting one byte of a real message yields input that's almost valid.
@@ -149,7 +149,7 @@ describe('the live wire codec', () => {
         return body
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         let decoded: Message
         try {

@@ -5,9 +5,9 @@ import { describeDivergence } from '../../../ui/demo/divergence.ts'
 import { clock, strings } from '../../../ui/player/strings.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
-test('a shared axis covers every curve, always includes 0, and also includes 1 when the metric is a fraction', () => {
+test('a shared axis covers every curve, always includes 0, and also includes 1 when the metric is a fraction', async () => {
   const curve = fc.array(fc.oneof(fc.integer({ min: -50, max: 900 }), fc.constant(NaN)))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(curve, { minLength: 1, maxLength: 3 }), fc.boolean(), (curves, isShare) => {
       const values = curves.flat().filter((value) => !Number.isNaN(value))
       const axis = computeAxis(curves, isShare)

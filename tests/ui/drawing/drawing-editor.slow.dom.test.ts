@@ -140,7 +140,7 @@ test('after any edits, the drawing is valid, its result is current, its link rou
   const names = [...Object.keys(steps), 'undo']
   const actions = fc.array(fc.tuple(fc.constantFrom(...names), fc.nat(9), fc.nat(9)), { maxLength: 20, size: 'max' })
 
-  const property = fc.asyncProperty(actions, async (chosen) => {
+  const property = fc.property(actions, async (chosen) => {
     history = [start]
     page = mount({
       setup() {

@@ -6,9 +6,9 @@ import { cases, fc } from '../../support/fast-check.ts'
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
 const isSame = (a: Point, b: Point): boolean => a.x === b.x && a.y === b.y
 
-test("the network figure links neighboring peers, and marks a peer as informed only if it's within `hops` of the publisher", () => {
+test("the network figure links neighboring peers, and marks a peer as informed only if it's within `hops` of the publisher", async () => {
   const options = fc.record({ seed: fc.nat(1000), peers: fc.integer({ min: 2, max: 16 }), hops: fc.nat(4) })
-  fc.assert(
+  await fc.assert(
     fc.property(options, (generated) => {
       const all = { ...generated, width: 400, height: 300, publisherAt: { x: 50, y: 60 }, deadEvery: 8 }
       const inside = ({ x, y }: Point): boolean => x + y > 100

@@ -4,10 +4,10 @@ import { rankParticipants, occupiedRows } from '../../../ui/labs/audience-stats.
 import { shownOptions } from '../../../ui/votes/shown-answers.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 
-test('marks only the correct option, and makes each bar proportional to its vote count', () => {
+test('marks only the correct option, and makes each bar proportional to its vote count', async () => {
   const options = ['a', 'b', 'c', 'd']
   const hands = fc.array(fc.nat(400), { minLength: 4, maxLength: 4 })
-  fc.assert(
+  await fc.assert(
     fc.property(hands, fc.option(fc.nat(3), { nil: undefined }), (counts, right) => {
       const shown = shownOptions(options, counts, right)
       expect(shown.map(({ text, hands: voteCount }) => [text, voteCount])).toEqual(

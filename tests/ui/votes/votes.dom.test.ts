@@ -17,7 +17,7 @@ async function open() {
 
 test("an option's count of raised hands is clamped to an integer from 0 to 999, and the other options' counts don't change", async () => {
   const { votes } = await open()
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uuid(), fc.oneof(fc.double(), fc.integer()), (id, typed) => {
       votes.setHands(id, 3, 0, 8)
       votes.setHands(id, 3, 1, typed)

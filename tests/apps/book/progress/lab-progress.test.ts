@@ -61,14 +61,14 @@ describe('readLabProgress()', () => {
     },
   )
 
-  test("readLabProgress() never throws or reports more than a lab's maximum score, whatever the progress file contains", () => {
+  test("readLabProgress() never throws or reports more than a lab's maximum score, whatever the progress file contains", async () => {
     const path = workspace()
     const entry = fc.oneof(
       fc.jsonValue(),
       fc.record({ passed: fc.jsonValue() }),
       fc.record({ passed: fc.constant(['deliver', 'deliver']) }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.dictionary(fc.constantFrom('03-gossip', '00-hello', '__proto__', 'toString'), entry),
         (progress) => {

@@ -65,7 +65,7 @@ const classWithZero: Class = {
 }
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
-const forAllClasses = (check: (course: Class) => void): void =>
+const forAllClasses = (check: (course: Class) => void): Promise<void> =>
   fc.assert(fc.property(randomClass, check), { ...cases(40), examples: [[classWithZero]] })
 
 function termsFor({ roster, uploads, late }: Class) {
@@ -126,8 +126,8 @@ function expectedLabs(course: Class, { id, extension = { by: 0 } }: Student) {
 /** Grades are rounded to hundredths. */
 const rounded = (value: number): unknown => expect.closeTo(value, 1.99)
 
-it("each lab gets its manual grade, or else the group's best work after the student's own late penalty", () => {
-  forAllClasses((course) => {
+it("each lab gets its manual grade, or else the group's best work after the student's own late penalty", async () => {
+  await forAllClasses((course) => {
     for (const actual of grade(course).all) {
       const expected = expectedLabs(course, actual.student)
       expect(actual).toMatchObject({
@@ -146,23 +146,23 @@ it("each lab gets its manual grade, or else the group's best work after the stud
   })
 })
 
-it("the order of the roster, the uploads, and the manual grades doesn't matter", () => {
-  forAllClasses((course) => {
+it("the order of the roster, the uploads, and the manual grades doesn't matter", async () => {
+  await forAllClasses((course) => {
     const { roster, uploads, manual, late } = course
     const reversed = { roster: roster.toReversed(), uploads: uploads.toReversed(), manual: manual.toReversed(), late }
     expect(grade(reversed).all.toReversed()).toEqual(grade(course).all)
   })
 })
 
-it('an upload that loses to a better one raises neither a question nor a note', () => {
-  forAllClasses((course) => {
+it('an upload that loses to a better one raises neither a question nor a note', async () => {
+  await forAllClasses((course) => {
     expect(grade({ ...course, manual: [] }).messages).toEqual([])
   })
 })
 
-it("every upload may use the seeds of its group's members, and no others", () => {
+it("every upload may use the seeds of its group's members, and no others", async () => {
   const onCall = findManifest('16g-on-call')
-  forAllClasses((course) => {
+  await forAllClasses((course) => {
     const seedsOf = createSeedLookup({
       assignments: [{ kind: 'labs', name: 'all', labs, settings: termsFor(course) }],
     })
@@ -175,8 +175,8 @@ it("every upload may use the seeds of its group's members, and no others", () =>
   })
 })
 
-it("the gradebook has each student's total, labs, and tasks in the right row and column", () => {
-  forAllClasses((course) => {
+it("the gradebook has each student's total, labs, and tasks in the right row and column", async () => {
+  await forAllClasses((course) => {
     const rows = parse(gradebookCsv(grade(course).all, manifests), { columns: true, cast: true })
     const expectedRows = course.roster.map((student) => {
       const expected = expectedLabs(course, student)
@@ -198,11 +198,11 @@ it("the gradebook has each student's total, labs, and tasks in the right row and
   })
 })
 
-it("a platform's gradebook gets each lab's score after the penalty, scaled to that lab's column", () => {
+it("a platform's gradebook gets each lab's score after the penalty, scaled to that lab's column", async () => {
   const header = 'Student,ID,SIS Login ID,Section,Partitions (8),Gossip (7)\n    Points Possible,,,,50,20'
   const { sheet } = parseRoster([header, ...ids.map((id) => `${id},${id},${id},1,,`)].join('\n'), 'canvas.csv')
   const chosen = withTargets(sheet!, '03-gossip', '04-partitions')
-  forAllClasses((course) => {
+  await forAllClasses((course) => {
     const term = { settings: termsFor(course), assignments: [], labSubmissions: [], history: emptyHistory }
     const platform = new PlatformExport(term)
     platform.addLabs(chosen, grade(course))

@@ -20,15 +20,15 @@ function latestOf<Event extends { student: string; lab: string; at: string }>(al
   return new Set(all.filter((a) => !all.some((b) => b.student === a.student && b.lab === a.lab && b.at > a.at)))
 }
 
-it('keeps the latest manual grade for each student and lab', () => {
+it('keeps the latest manual grade for each student and lab', async () => {
   const property = fc.property(events, (all) => {
     const grades = all.map((each, points) => ({ ...each, points, why: 'demo' }))
     expect(new Set(latestManualGrades(grades))).toEqual(latestOf(grades))
   })
-  fc.assert(property, cases(50))
+  await fc.assert(property, cases(50))
 })
 
-it("follows every student into a roster that's reordered and gives them each other's IDs", () => {
+it("follows every student into a roster that's reordered and gives them each other's IDs", async () => {
   const shuffled = <T>(items: T[]) => fc.shuffledSubarray(items, { minLength: items.length })
   const property = fc.property(shuffled(roster), shuffled(ids), (rows, newIds) => {
     const matches = matchRosters(
@@ -37,12 +37,12 @@ it("follows every student into a roster that's reordered and gives them each oth
     )
     expect(roster.map((student) => matches.get(student)?.name)).toEqual(roster.map(({ name }) => name))
   })
-  fc.assert(property, cases(30))
+  await fc.assert(property, cases(30))
 })
 
 it("a merge grades a group's best upload even if its uploads are in different shards", async () => {
   const hours = fc.uniqueArray(fc.nat(99), { minLength: 3, maxLength: 3 })
-  const property = fc.asyncProperty(hours, fc.shuffledSubarray([1, 2], { minLength: 2 }), async (times, shards) => {
+  const property = fc.property(hours, fc.shuffledSubarray([1, 2], { minLength: 2 }), async (times, shards) => {
     const runs = new ClassRuns('id,group\nann,red\nbob,red\ncem,')
     const passed = ids.map((_, i) => gossip.tasks.slice(0, i + 1))
     const files = ids.map((id, i) => [

@@ -64,9 +64,9 @@ const score = fc.option(
 )
 
 describe.each(Object.entries(platforms))('the gradebook for %s', (platform, { people, others, column, above }) => {
-  it('has a row with a scaled grade only for each student who has work and an empty cell', () => {
+  it('has a row with a scaled grade only for each student who has work and an empty cell', async () => {
     const student = fc.record({ cells: fc.array(word, { minLength: 6, maxLength: 6 }), score, before: fc.nat(99) })
-    fc.assert(
+    await fc.assert(
       fc.property(points, fc.array(student, { minLength: 1, maxLength: 4 }), (max, students) => {
         const header = [...people, ...others, column(max)]
         const rows = students.map(({ cells, before }, i) => [

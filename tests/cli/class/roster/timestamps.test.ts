@@ -62,12 +62,12 @@ it.each([
   expect(inferDayOrder(texts)).toBe(order)
 })
 
-it('parses every common format to the same timestamp, and needs a day/month order only for ambiguous dates', () => {
+it('parses every common format to the same timestamp, and needs a day/month order only for ambiguous dates', async () => {
   const dateParts = fc.record({
     ...{ year: fc.integer({ min: 2020, max: 2035 }), month: fc.integer({ min: 1, max: 12 }) },
     ...{ day: fc.integer({ min: 1, max: 28 }), hour: fc.nat(23), minute: fc.integer({ min: 1, max: 59 }) },
   })
-  fc.assert(
+  await fc.assert(
     fc.property(dateParts, ({ year, month, day, hour, minute }) => {
       const at = Date.UTC(year, month - 1, day, hour, minute)
       const two = (value: number): string => String(value).padStart(2, '0')

@@ -36,12 +36,12 @@ describe('tokensOf', () => {
     expect(tokensOf('a /*\n\n*/ b `\n` c').map(({ line }) => line)).toEqual([1, 3, 3, 4])
   })
 
-  it('returns non-empty tokens with valid line numbers for arbitrary input', () => {
+  it('returns non-empty tokens with valid line numbers for arbitrary input', async () => {
     const piece = fc.oneof(
       fc.constantFrom('`', '"', "'", '/*', '*/', '//', '\\', '\n', '${', '}', '#', '\ud800'),
       fc.string(),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => {
         const tokens = tokensOf(pieces.join(''))
         const lines = pieces.join('').split('\n').length
@@ -66,8 +66,8 @@ const program = (min: number, max: number) =>
   fc.array(statement, { minLength: min, maxLength: max }).map((all) => all.join('\n'))
 
 describe('winnowing', () => {
-  it('winnowing with window size w and k-grams detects every shared run of w + k - 1 tokens, at any position', () => {
-    fc.assert(
+  it('winnowing with window size w and k-grams detects every shared run of w + k - 1 tokens, at any position', async () => {
+    await fc.assert(
       fc.property(program(15, 25), program(0, 20), program(0, 20), (shared, front, back) => {
         fc.pre(tokensOf(shared).length >= gramTokens + windowGrams - 1)
         const hashes = (text: string): Set<number> => new Set(winnow(kGrams(text)).map(({ hash }) => hash))

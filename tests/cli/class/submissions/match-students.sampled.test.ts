@@ -75,8 +75,8 @@ describe('matching varied names', () => {
     `First name,Last name,Username,Student ID\n${all.map(({ first, last, login, number }) => `${first},${last},${login},${number}\n`).join('')}`
   const claimOf = (name: string) => ({ name, owners: [parsePlatformName(name)?.owner ?? { identifiers: [[name]] }] })
 
-  it('never assigns a submission to the wrong student, in any naming scheme', () => {
-    fc.assert(
+  it('never assigns a submission to the wrong student, in any naming scheme', async () => {
+    await fc.assert(
       fc.property(people, fc.constantFrom(...namingSchemes), (all, scheme) => {
         const { students } = parseRoster(rosterOf(all), 'r.csv')
         const { owners, unsure } = matchStudents(

@@ -42,7 +42,7 @@ function bruteForce(candidates: readonly Candidate[], freeDays: number, dropLowe
   }
 }
 
-it('makes the same choice as trying every combination, ties included', () => {
+it('makes the same choice as trying every combination, ties included', async () => {
   // There are few distinct values, so that ties are common.
   const randomCandidate = fc.record({
     weight: fc.constantFrom(0.1, 0.1, 0.3, 1, 2.5),
@@ -64,7 +64,7 @@ it('makes the same choice as trying every combination, ties included', () => {
     expect([...choice.lateDays]).toEqual([...expected.lateDays])
     expect(choice.dropped).toEqual(expected.dropped)
   })
-  fc.assert(property, { numRuns: Math.max(300, cases(300).numRuns) })
+  await fc.assert(property, { numRuns: Math.max(300, cases(300).numRuns) })
 })
 
 it('drops a heavy assignment instead of the lowest percentage if that gives the higher grade', () => {

@@ -32,9 +32,11 @@ const { termGradebookCsv } = await import('../../../../cli/class/outputs/term-gr
 const { checkFirstRun, checkTerm } = await import('../../support/edited-term.ts')
 
 // After a change to how a term is built, set PEERLAB_PROPERTY_RUNS=4 to try 1,000 terms. To replay one, add -t 'term 17$'.
-it.each(randomTerms(250))(
+it.each(await randomTerms(250))(
   'withholds the grades in doubt, and gives the true ones after the answers, in term %i',
   (_, term) => checkTerm(term),
 )
 
-it.each(randomTerms(250))('names those who keep a grade from wrong code in term %i', (_, term) => checkFirstRun(term))
+it.each(await randomTerms(250))('names those who keep a grade from wrong code in term %i', (_, term) =>
+  checkFirstRun(term),
+)

@@ -2,9 +2,11 @@ import { it } from 'vitest'
 import { checkFirstRun, checkTerm } from '../../support/edited-term.ts'
 import { randomTerms } from '../../support/random-term.ts'
 
-it.each(randomTerms(6))(
+it.each(await randomTerms(6))(
   'withholds the grades in doubt, and gives the true ones after the answers, in term %i',
   (_, term) => checkTerm(term),
 )
 
-it.each(randomTerms(6))('names those who keep a grade from wrong code in term %i', (_, term) => checkFirstRun(term))
+it.each(await randomTerms(6))('names those who keep a grade from wrong code in term %i', (_, term) =>
+  checkFirstRun(term),
+)

@@ -156,7 +156,7 @@ function isNoted({ output }: RunResult, note: string, id: Id): boolean {
 
 describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode) => {
   it('follows the documented arithmetic, and no download lowers a grade or changes another assignment', async () => {
-    const property = fc.asyncProperty(randomTerm, async (term) => {
+    const property = fc.property(randomTerm, async (term) => {
       const runs = new TermRuns()
       const previous = new Map<Id, number[]>()
       for (const stage of stages(term)) {
@@ -176,7 +176,7 @@ describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode
   })
 
   it('never lets an extension hurt, and notes exactly the grades that fall or that differ within a group', async () => {
-    const property = fc.asyncProperty(randomWeek, async (week) => {
+    const property = fc.property(randomWeek, async (week) => {
       const runs = new TermRuns()
       await runs.gradeTerm(mode, stages([week])[0]!)
       await runs.gradeTerm(mode, [week])
@@ -197,7 +197,7 @@ describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode
   })
 
   it('notes a manual grade whenever the stored work earns more', async () => {
-    const property = fc.asyncProperty(randomWeek, fc.nat(60), async (week, points) => {
+    const property = fc.property(randomWeek, fc.nat(60), async (week, points) => {
       const runs = new TermRuns()
       await runs.gradeTerm(mode, stages([week])[0]!)
       // Each note is printed only once.
@@ -210,7 +210,7 @@ describe.each<Mode>(['the file', 'flags'])('a random term graded with %s', (mode
 })
 
 it('gives the best grade that late days and a drop allow, week by week as at the end', async () => {
-  const property = fc.asyncProperty(randomTerm, fc.integer({ min: 1, max: 4 }), async (term, freeDays) => {
+  const property = fc.property(randomTerm, fc.integer({ min: 1, max: 4 }), async (term, freeDays) => {
     const rules: Rules = { freeDays, drops: 1 }
     const gradeAndCheck = async (runs: TermRuns, stage: readonly Week[], own: Rules): Promise<number[]> => {
       await runs.gradeTerm('the file', stage, own)
@@ -244,7 +244,7 @@ it('gives the best grade that late days and a drop allow, week by week as at the
 })
 
 it('keeps every grade when a class moves from flags to the file that "class init --from" writes', async () => {
-  const property = fc.asyncProperty(randomTerm, async (term) => {
+  const property = fc.property(randomTerm, async (term) => {
     const runs = new TermRuns()
     for (const stage of stages(term)) await runs.gradeTerm('flags', stage)
     await runs.run((context) => initClass(context, { path: runs.path(''), from: runs.out }))

@@ -59,8 +59,8 @@ describe.each([...jsonFormats, 'junit'])('a report for %s', (format) => {
     expectValid(reports)
   })
 
-  test('is valid and has no control characters, even with adversarial text', () => {
-    fc.assert(
+  test('is valid and has no control characters, even with adversarial text', async () => {
+    await fc.assert(
       fc.property(nastyReport, (report) => expectValid([report])),
       cases(40),
     )

@@ -33,8 +33,8 @@ const line = fc
   .tuple(fc.string({ unit: 'grapheme', minLength: 1 }), fc.constantFrom(1, 20_000))
   .map(([text, times]) => text.replaceAll('\n', '').repeat(times))
 
-test('the channel transfers a line of any length intact, and rejects extra data after the line', () => {
-  fc.assert(
+test('the channel transfers a line of any length intact, and rejects extra data after the line', async () => {
+  await fc.assert(
     fc.property(line, (text) => {
       expect(readLineFrom(`${text}\n`) === text).toBe(true)
       expect(readLineFrom(text)).toBeUndefined()

@@ -81,7 +81,7 @@ it('keeps the grade or asks when a correct submission is moved, renamed, zipped,
   )
   const extras = fc.array(fc.tuple(dir, stem, extra, fc.constantFrom(0, 1e9)), { maxLength: 6 })
   const outcomes: string[] = []
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(...solutions),
     dir,
     stem,

@@ -28,12 +28,12 @@ describe('deck lookup', () => {
     expect(readDecks(findContents([join(folder, 'nowhere')]).modules)).toEqual([])
   })
 
-  it('finds a deck by a case-insensitive substring of its name, and rejects an ambiguous substring', () => {
+  it('finds a deck by a case-insensitive substring of its name, and rejects an ambiguous substring', async () => {
     const part = fc
       .record({ id: fc.constantFrom(...ids), from: fc.nat(20), length: fc.integer({ min: 1, max: 20 }) })
       .map(({ id, from, length }) => id.slice(from % id.length, (from % id.length) + length))
       .filter((text) => !/^(?:\d+|-)$/.test(text))
-    fc.assert(
+    await fc.assert(
       fc.property(part, fc.boolean(), (text, isUpper) => {
         const matches = ids.filter((id) => id.includes(text))
         fc.pre(!/^-?gossip-?$/.test(text)) // That's a title.

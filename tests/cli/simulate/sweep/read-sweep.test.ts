@@ -30,12 +30,12 @@ describe('parsing --set for a sweep', () => {
     ['topology=ring,star', ['ring', 'star']],
   ])('expands %s', (text, values) => expect(valuesOf(text)).toEqual(values))
 
-  it('expands a range with a step into exact decimal values, without floating-point drift', () => {
+  it('expands a range with a step into exact decimal values, without floating-point drift', async () => {
     const places = 6
     const formatMillionths = (millionths: number): string =>
       `${Math.floor(millionths / 1e6)}.${String(millionths % 1e6).padStart(places, '0')}`
     const millionths = fc.integer({ min: 1, max: 999_999 })
-    fc.assert(
+    await fc.assert(
       fc.property(millionths, fc.integer({ min: 1, max: 1000 }), fc.nat(50), (from, step, count) => {
         const last = Math.min(from + step * count, 1_000_000)
         const values = valuesOf(`loss=${formatMillionths(from)}..${formatMillionths(last)}:${formatMillionths(step)}`)
@@ -63,9 +63,9 @@ describe('readSeeds', () => {
     (text) => expect(() => readSeeds(text)).toThrow(/--seeds|runs/),
   )
 
-  it("indexes seeds in ascending order and returns -1 for a seed that isn't in the list", () => {
+  it("indexes seeds in ascending order and returns -1 for a seed that isn't in the list", async () => {
     const some = fc.uniqueArray(fc.nat(60), { minLength: 1, maxLength: 40 })
-    fc.assert(
+    await fc.assert(
       fc.property(some, (list) => {
         const seeds = readSeeds(list.join(','))
         const sorted = list.toSorted((a, b) => a - b)
@@ -99,8 +99,8 @@ const anySpec: fc.Arbitrary<SweepSpec> = fc.record({
 })
 
 describe('SweepPlan', () => {
-  it('the plan contains each combination of parameter values and seed exactly once', () => {
-    fc.assert(
+  it('the plan contains each combination of parameter values and seed exactly once', async () => {
+    await fc.assert(
       fc.property(anySpec, (spec) => {
         const plan = new SweepPlan(spec)
         const runs = Array.from({ length: plan.runs }, (_, number) => plan.run(number))
@@ -115,8 +115,8 @@ describe('SweepPlan', () => {
     )
   })
 
-  it('schedules every run exactly once', () => {
-    fc.assert(
+  it('schedules every run exactly once', async () => {
+    await fc.assert(
       fc.property(anySpec, (spec) => {
         const plan = new SweepPlan(spec)
         const order = [...plan.order()]
@@ -127,8 +127,8 @@ describe('SweepPlan', () => {
     )
   })
 
-  it("recovers a run's index from its record", () => {
-    fc.assert(
+  it("recovers a run's index from its record", async () => {
+    await fc.assert(
       fc.property(anySpec, fc.nat(), (spec, any) => {
         const plan = new SweepPlan(spec)
         const number = any % plan.runs
@@ -166,8 +166,8 @@ describe('SweepPlan', () => {
 })
 
 describe('sharding', () => {
-  it('partitions the runs into shards whose sizes differ by at most one', () => {
-    fc.assert(
+  it('partitions the runs into shards whose sizes differ by at most one', async () => {
+    await fc.assert(
       fc.property(fc.nat(500), fc.integer({ min: 1, max: 60 }), (runs, count) => {
         const sizes = new Array<number>(count).fill(0)
         for (let run = 0; run < runs; run++) {

@@ -72,7 +72,7 @@ describe('ResultFile', () => {
   it('keeps the complete lines and drops the rest when the file is truncated at any byte', async () => {
     const content = Buffer.from(`${lines.slice(0, 6).join('\n')}\n`)
     await fc.assert(
-      fc.asyncProperty(fc.nat(content.length), fc.nat(3), async (length, zeros) => {
+      fc.property(fc.nat(content.length), fc.nat(3), async (length, zeros) => {
         writeFileSync(path, Buffer.concat([content.subarray(0, length), Buffer.alloc(zeros)]))
         const kept = content.subarray(0, length).lastIndexOf(10) + 1
         const existing = await openAndClose()

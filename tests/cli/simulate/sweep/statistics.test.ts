@@ -13,8 +13,8 @@ function sumsOf(values: readonly number[]): ExactSums {
 const anyValues = fc.array(fc.double({ noNaN: true, noDefaultInfinity: true }), { minLength: 2, maxLength: 30 })
 
 describe('ExactSums', () => {
-  it('gives identical results regardless of order or partitioning', () => {
-    fc.assert(
+  it('gives identical results regardless of order or partitioning', async () => {
+    await fc.assert(
       fc.property(anyValues, fc.array(fc.nat(), { maxLength: 30 }), fc.nat(), (values, keys, cut) => {
         const shuffled = values
           .map((value, i) => ({ value, key: keys[i] ?? -i }))
@@ -33,9 +33,9 @@ describe('ExactSums', () => {
     )
   })
 
-  it('matches integer arithmetic for integer inputs', () => {
+  it('matches integer arithmetic for integer inputs', async () => {
     const whole = fc.array(fc.integer({ min: -1e6, max: 1e6 }), { minLength: 2, maxLength: 50 })
-    fc.assert(
+    await fc.assert(
       fc.property(whole, (values) => {
         const n = values.length
         const sum = values.reduce((a, b) => a + b, 0)

@@ -43,8 +43,8 @@ test("distinguishes a clear winner from a result that's too close to call", () =
   expect(close.certainty).toMatch(/Too close to call.*f1 and f0 could each be first/)
 })
 
-test('sorts submissions by score, and gives them different ranks only if a paired t-test finds a significant difference', () => {
-  fc.assert(
+test('sorts submissions by score, and gives them different ranks only if a paired t-test finds a significant difference', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(small, small, small, small, small), { minLength: 2, maxLength: 6 }), (players) => {
       const scores = players.map(([skill, ...luck]) => luck.map((each) => 4 * skill + each))
       const { rows } = ranked(...scores)

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { checkTable, contents, day, endpoint, restarted, tableUnderTest } from '../../../support/address-table.ts'
 import { cases, fc } from '../../../support/fast-check.ts'
 
-test('AddressTable keeps its invariants under any sequence of operations, and survives a save and restore', () => {
+test('AddressTable keeps its invariants under any sequence of operations, and survives a save and restore', async () => {
   const step = fc.record({
     kind: fc.constantFrom('add', 'add', 'good', 'good', 'attempt', 'connected', 'select', 'test', 'wait'),
     address: fc.nat(25),
     source: fc.nat(25),
     seen: fc.oneof(fc.integer({ min: -10 * day, max: 0 }), fc.integer({ min: -40 * day, max: day })),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(step, { maxLength: 200, size: 'max' }),
       fc.record({

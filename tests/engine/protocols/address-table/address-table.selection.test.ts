@@ -75,8 +75,8 @@ describe('choosing between the tried and new tables', () => {
 })
 
 describe('freshness bias', () => {
-  test("an address's selection weight is 1 / (1 + τ), where τ is its age in units of ten minutes", () => {
-    fc.assert(
+  test("an address's selection weight is 1 / (1 + τ), where τ is its age in units of ten minutes", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -10, max: 500, noNaN: true }), (tau) => {
         const run = tableUnderTest()
         connectAtRandom(run, 1)

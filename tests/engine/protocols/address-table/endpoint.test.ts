@@ -20,8 +20,8 @@ const octet = fc.nat(255)
 const port = fc.integer({ min: 1, max: 65_535 })
 
 describe('parsing endpoints', () => {
-  test('a parsed endpoint exposes its host, port, netgroup, and subnet, and formatEndpoint() restores the original string', () => {
-    fc.assert(
+  test('a parsed endpoint exposes its host, port, netgroup, and subnet, and formatEndpoint() restores the original string', async () => {
+    await fc.assert(
       fc.property(fc.tuple(octet, octet, octet, octet), port, (octets, port) => {
         const text = `${octets.join('.')}:${port}`
         const endpoint = parseEndpoint(text)!
@@ -62,8 +62,8 @@ describe('parsing endpoints', () => {
     expect(() => endpointOf(text)).toThrow('use the form 203.0.113.7:8333')
   })
 
-  test('accepts only canonical endpoint strings when given arbitrary data', () => {
-    fc.assert(
+  test('accepts only canonical endpoint strings when given arbitrary data', async () => {
+    await fc.assert(
       fc.property(plainData, (value) => {
         const endpoint = parseEndpoint(value)
         if (endpoint !== undefined) expect(formatEndpoint(endpoint)).toBe(value)

@@ -107,8 +107,8 @@ describe('durability of acknowledged writes', () => {
     { weight: 3, arbitrary: fc.record({ act: fc.constant('wait' as const), node: fc.nat(3000) }) },
   )
 
-  test('replicas converge on all writes despite crashes, partitions, loss, duplication, and reordering', () => {
-    fc.assert(
+  test('replicas converge on all writes despite crashes, partitions, loss, duplication, and reordering', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.array(step, { maxLength: 30 }), (seed, steps) => {
         const run = replicas({ seed, topology: complete(5), latency: uniformLatency(0, 2 * period) })
         const { simulation } = run

@@ -76,7 +76,7 @@ describe('anti-entropy with malicious peers', () => {
     },
   )
 
-  test("arbitrary messages don't destroy stored data or prevent convergence", () => {
+  test("arbitrary messages don't destroy stored data or prevent convergence", async () => {
     const field = fc.oneof(fc.nat(3), plainData)
     const someEntry = fc.oneof(fc.record({ key: field, value: field, time: field, writer: field }), fc.constant(entry))
     const message = fc.record(
@@ -88,7 +88,7 @@ describe('anti-entropy with malicious peers', () => {
       },
       { requiredKeys: ['type'] },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(message, { minLength: 1, maxLength: 8 }), (messages) => {
         const run = replicas({ topology: complete(3) })
         put(run, 1, 'mine', 'stays')

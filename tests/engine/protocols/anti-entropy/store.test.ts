@@ -17,8 +17,8 @@ const entries = fc.array(entry, { maxLength: 12 })
 const store = entries.map((list) => merge(list, []))
 
 describe('merge', () => {
-  test("merge() is commutative, associative, and idempotent, and doesn't modify its arguments", () => {
-    fc.assert(
+  test("merge() is commutative, associative, and idempotent, and doesn't modify its arguments", async () => {
+    await fc.assert(
       fc.property(entries, entries, entries, (a, b, c) => {
         const before = JSON.stringify([a, b])
         const merged = merge(a, b)
@@ -32,8 +32,8 @@ describe('merge', () => {
     )
   })
 
-  test('returns the newest entry for each key, sorted by key', () => {
-    fc.assert(
+  test('returns the newest entry for each key, sorted by key', async () => {
+    await fc.assert(
       fc.property(entries, entries, (a, b) => {
         const merged = merge(a, b)
         const keys = merged.map(({ key }) => key)
@@ -52,8 +52,8 @@ describe('merge', () => {
 describe('isNewer', () => {
   const sameKey = entry.map((each) => ({ ...each, key: 'a' }))
 
-  test('isNewer() is a strict total order on the writes to one key', () => {
-    fc.assert(
+  test('isNewer() is a strict total order on the writes to one key', async () => {
+    await fc.assert(
       fc.property(sameKey, sameKey, sameKey, (a, b, c) => {
         const isSame = JSON.stringify(a) === JSON.stringify(b)
         expect(Number(isNewer(a, b)) + Number(isNewer(b, a))).toBe(isSame ? 0 : 1)
@@ -75,8 +75,8 @@ describe('isNewer', () => {
 })
 
 describe('digest', () => {
-  test('ignores the order of entries, but differs for different entries', () => {
-    fc.assert(
+  test('ignores the order of entries, but differs for different entries', async () => {
+    await fc.assert(
       fc.property(store, store, fc.nat(), (a, b, rotation) => {
         const reordered = [...a.slice(rotation % (a.length + 1)), ...a.slice(0, rotation % (a.length + 1))].reverse()
         expect(digest(reordered)).toBe(digest(a))
@@ -86,8 +86,8 @@ describe('digest', () => {
     )
   })
 
-  test('a digest depends only on the entries in the given range', () => {
-    fc.assert(
+  test('a digest depends only on the entries in the given range', async () => {
+    await fc.assert(
       fc.property(store, fc.constantFrom('', '0', '7', 'f', 'a3'), (a, prefix) => {
         const inside = a.filter((each) => isInRange(each, prefix))
         expect(digest(a, prefix)).toBe(digest(inside))
@@ -138,8 +138,8 @@ describe('digest', () => {
   })
 })
 
-test('isStoreEntry never throws', () => {
-  fc.assert(
+test('isStoreEntry never throws', async () => {
+  await fc.assert(
     fc.property(plainData, (data) => {
       expect(() => isStoreEntry(data)).not.toThrow()
     }),

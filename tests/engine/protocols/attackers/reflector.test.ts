@@ -12,8 +12,8 @@ describe('Reflector', () => {
     expect(new Reflection({ factor: 10 }).ask([query], 0).answers[0]!.length).toBeGreaterThan(0)
   })
 
-  test('the response is larger than the query by the configured amplification factor, give or take one small packet', () => {
-    fc.assert(
+  test('the response is larger than the query by the configured amplification factor, give or take one small packet', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1, max: 600, noNaN: true }), fc.integer({ min: 1, max: 5 }), (factor, count) => {
         const reflection = new Reflection({ factor }).ask(Array<typeof query>(count).fill(query), 2)
         expect(reflection.factorTo(2)).toBeLessThanOrEqual(factor)

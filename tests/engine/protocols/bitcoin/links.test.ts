@@ -18,9 +18,9 @@ function departureTimes(packets: readonly { at: number; bytes: number }[], bytes
 }
 
 describe('bandwidth-limited access links', () => {
-  test('packets queue in FIFO order on both the uplink and the downlink', () => {
+  test('packets queue in FIFO order on both the uplink and the downlink', async () => {
     const sizes = fc.array(fc.nat(2000), { minLength: 1, maxLength: 20 })
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.integer({ min: 100, max: 1e6 }), fc.integer({ min: 100, max: 1e6 }), (list, up, down) => {
         const simulation = network((node) => (node === 0 ? { up, down: 1e9 } : { up: 1e9, down }))
         const deliveries = received(simulation)

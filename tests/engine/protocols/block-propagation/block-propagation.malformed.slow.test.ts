@@ -149,10 +149,10 @@ describe('arbitrary messages from a peer', () => {
     { requiredKeys: ['type'] },
   )
 
-  test('arbitrary messages never crash a node or stop the network from converging on the longer honest chain', () => {
+  test('arbitrary messages never crash a node or stop the network from converging on the longer honest chain', async () => {
     const messages = fc.array(fc.oneof(wellFormed, malformed), { minLength: 1, maxLength: 40 })
     const relay = fc.constantFrom('block', 'compact', 'compact-high-bandwidth')
-    fc.assert(
+    await fc.assert(
       fc.property(messages, relay, (list, relayMode) => {
         let sentCount = 0
         const fuzzer = node(() => ({

@@ -29,8 +29,8 @@ function blockOn(parent: BlockHeader, changes: Partial<BlockHeader> = {}): FullB
 }
 
 describe('a block', () => {
-  test("a new block becomes every node's tip in all relay modes", () => {
-    fc.assert(
+  test("a new block becomes every node's tip in all relay modes", async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(29), fc.constantFrom(...relays), (seed, miner, relay) => {
         const network = new BlockNetwork({ seed, options: { relay }, latency: uniformLatency(5, 50) })
         for (let i = 1; i <= 5; i++) {
@@ -130,10 +130,10 @@ describe('a block', () => {
 describe('orphan blocks', () => {
   const first = blockOn(genesis).header
 
-  test('orphan blocks are linked recursively when their missing ancestor arrives', () => {
+  test('orphan blocks are linked recursively when their missing ancestor arrives', async () => {
     const chain = [first]
     for (let i = 1; i < 6; i++) chain.push(blockOn(chain.at(-1)!).header)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(chain, { minLength: 6, maxLength: 6 }), (headers) => {
         const tree = new BlockTree()
         const linked = headers.flatMap((header) => tree.add(header).linked)

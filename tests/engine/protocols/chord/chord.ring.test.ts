@@ -20,23 +20,23 @@ import { asNumber, forAllIds, ids } from '../../../support/ids.ts'
 const clockwise = (from: Id, to: Id): bigint => BigInt.asUintN(8 * from.length, asNumber(to) - asNumber(from))
 
 describe('ring arithmetic', () => {
-  test('compareIds() orders IDs numerically', () => {
-    forAllIds(2, (a, b) => {
+  test('compareIds() orders IDs numerically', async () => {
+    await forAllIds(2, (a, b) => {
       const difference = asNumber(a!) - asNumber(b!)
       expect(Math.sign(compareIds(a!, b!))).toBe(difference > 0n ? 1 : difference < 0n ? -1 : 0)
     })
   })
 
-  test('isBetween() tests membership in a half-open clockwise interval', () => {
-    forAllIds(3, (id, after, upTo) => {
+  test('isBetween() tests membership in a half-open clockwise interval', async () => {
+    await forAllIds(3, (id, after, upTo) => {
       const span = clockwise(after!, upTo!)
       const expected = span === 0n || (clockwise(after!, id!) > 0n && clockwise(after!, id!) <= span)
       expect(isBetween(id!, after!, upTo!)).toBe(expected)
     })
   })
 
-  test('isStrictlyBetween() excludes both bounds', () => {
-    forAllIds(3, (id, after, before) => {
+  test('isStrictlyBetween() excludes both bounds', async () => {
+    await forAllIds(3, (id, after, before) => {
       const expected = isBetween(id!, after!, before!) && !sameId(id!, after!) && !sameId(id!, before!)
       expect(isStrictlyBetween(id!, after!, before!)).toBe(expected)
     })
@@ -49,8 +49,8 @@ describe('ring arithmetic', () => {
     expect(isStrictlyBetween(other, id, id)).toBe(true)
   })
 
-  test('addPowerOfTwo() advances clockwise and wraps around', () => {
-    fc.assert(
+  test('addPowerOfTwo() advances clockwise and wraps around', async () => {
+    await fc.assert(
       fc.property(ids(1), fc.nat(255), ([id], n) => {
         const exponent = n % (8 * id!.length)
         expect(clockwise(id!, addPowerOfTwo(id!, exponent))).toBe(1n << BigInt(exponent))
@@ -61,8 +61,8 @@ describe('ring arithmetic', () => {
     expect(addPowerOfTwo(Uint8Array.of(0, 255), 3)).toEqual(Uint8Array.of(1, 7))
   })
 
-  test('clockwiseFrom() deduplicates contacts and sorts them by clockwise distance', () => {
-    forAllIds(12, (target, ...others) => {
+  test('clockwiseFrom() deduplicates contacts and sorts them by clockwise distance', async () => {
+    await forAllIds(12, (target, ...others) => {
       const contacts = [...others, ...others.slice(0, 4)].map((id) => ({ id, address: 0 as Address }))
       const met = clockwiseFrom(target!, contacts).map(({ id }) => clockwise(target!, id))
       const distances = new Set(others.map((id) => clockwise(target!, id)))
@@ -70,8 +70,8 @@ describe('ring arithmetic', () => {
     })
   })
 
-  test('ownerIn() returns the nearest node clockwise from the target', () => {
-    forAllIds(12, (target, ...others) => {
+  test('ownerIn() returns the nearest node clockwise from the target', async () => {
+    await forAllIds(12, (target, ...others) => {
       const ring = others.map((id) => ({ id, address: 0 as Address })).sort((a, b) => compareIds(a.id, b.id))
       const least = others.map((id) => clockwise(target!, id)).sort((a, b) => (a < b ? -1 : 1))[0]
       expect(clockwise(target!, ownerIn(ring, target!).id)).toBe(least)
@@ -132,7 +132,7 @@ describe('ChordTable.route', () => {
     expect(numbers(tableOf(240).route(Uint8Array.of(200)).closer)).toEqual([120, 80, 30])
   })
 
-  test("at least halves the distance to the target's predecessor on every hop", () => {
+  test("at least halves the distance to the target's predecessor on every hop", async () => {
     const members = Array.from({ length: 64 }, (_, node) => ({ id: idOf(`node ${node}`), address: node as Address }))
     const sorted = members.sort((a, b) => compareIds(a.id, b.id))
     const tables = new Map(
@@ -142,7 +142,7 @@ describe('ChordTable.route', () => {
         return [self.address, table]
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), fc.constantFrom(...sorted), (key, from) => {
         const target = idOf(key)
         const last = clockwiseFrom(target, sorted).at(-1)!.id

@@ -104,7 +104,7 @@ test('a peer that floods get-peers gets one response per round', () => {
   expect(sent.filter(({ from, to, message }) => from === 3 && to === 0 && message.type === 'peers')).toHaveLength(1)
 })
 
-test("malformed messages don't change the address table or crash the node", () => {
+test("malformed messages don't change the address table or crash the node", async () => {
   const message = fc.record(
     {
       type: fc.constantFrom('peers', 'full', 'nonsense'),
@@ -112,7 +112,7 @@ test("malformed messages don't change the address table or crash the node", () =
     },
     { requiredKeys: ['type'] },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message, { minLength: 1, maxLength: 6 }), (messages) => {
       const run = discoveryNetwork({ size: 6 })
       run.simulation.runUntil(10 * second)

@@ -79,8 +79,8 @@ describe('starting from one bootnode', () => {
   })
 })
 
-test('address and connection limits hold after every event, and no node connects to itself', () => {
-  fc.assert(
+test('address and connection limits hold after every event, and no node connects to itself', async () => {
+  await fc.assert(
     fc.property(
       fc.record({
         seed: fc.nat(),

@@ -21,8 +21,8 @@ function missedUnderLoss(seed: number, options: GossipSubOptions): number {
 }
 
 describe('a message', () => {
-  test('a published message reaches every subscriber once and crosses each link at most once per direction', () => {
-    fc.assert(
+  test('a published message reaches every subscriber once and crosses each link at most once per direction', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(59), (seed, publisher) => {
         const network = new GossipSubNetwork({ seed, options: noGossip }).runUntil(5000)
         network.publish(publisher, 'm')
@@ -206,8 +206,8 @@ describe('the message cache', () => {
   })
 })
 
-test('the seen cache remembers a message ID for exactly the configured TTL', () => {
-  fc.assert(
+test('the seen cache remembers a message ID for exactly the configured TTL', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.record({ id: fc.constantFrom('a', 'b', 'c', 'd'), pause: fc.integer({ min: 0, max: 80 }) })),
       (arrivals) => {

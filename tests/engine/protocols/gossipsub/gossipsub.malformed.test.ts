@@ -37,9 +37,9 @@ const malformed = fc.record(
   { requiredKeys: ['type'] },
 )
 
-test('arbitrary messages never crash a node, push its mesh degree out of bounds, or block honest messages', () => {
+test('arbitrary messages never crash a node, push its mesh degree out of bounds, or block honest messages', async () => {
   const messages = fc.array(fc.oneof(wellFormed, malformed), { minLength: 1, maxLength: 40 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), messages, (seed, list) => {
       let sentCount = 0
       const fuzzer = node(() => ({

@@ -25,8 +25,8 @@ function crowd(size: number, dialed: number): Topology {
 }
 
 describe('a mesh', () => {
-  test('the mesh degree is between D_low and D_high at every node after five heartbeats', () => {
-    fc.assert(
+  test('the mesh degree is between D_low and D_high at every node after five heartbeats', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 8, max: 30 }), (seed, degree) => {
         const topology = randomRegular(60, degree, deriveStream(seed, 'topology'))
         const network = new GossipSubNetwork({ seed, topology }).runUntil(5000)
@@ -38,8 +38,8 @@ describe('a mesh', () => {
     )
   })
 
-  test('mesh links are symmetric whenever no control message is in flight', () => {
-    fc.assert(
+  test('mesh links are symmetric whenever no control message is in flight', async () => {
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const network = new GossipSubNetwork({ seed, options: { timing: 'rounds' } })
         for (const round of [1, 2, 3, 10, 70])
@@ -285,8 +285,8 @@ describe('selectPeersToKeep', () => {
     .record({ d: fc.integer({ min: 2, max: 8 }), dScore: fc.nat(8), dOut: fc.nat(4) })
     .map(({ d, dScore, dOut }) => ({ d, dScore: Math.min(dScore, d), dOut: Math.min(dOut, Math.floor(d / 2)) }))
 
-  test('keeps D peers, with D_out outbound ones if available, and the D_score best ones if D_out is 0', () => {
-    fc.assert(
+  test('keeps D peers, with D_out outbound ones if available, and the D_score best ones if D_out is 0', async () => {
+    await fc.assert(
       fc.property(fc.array(member, { minLength: 8, maxLength: 30 }), quotas, fc.nat(), (members, quota, seed) => {
         const chosen = choose(members, quota, seed)
         expect(new Set(chosen).size).toBe(quota.d)

@@ -26,9 +26,9 @@ describe('a score', () => {
     expect(scores.of(2, 1000)).toBe(-4)
   })
 
-  test('a score is bit-for-bit identical regardless of when or how often it is read', () => {
+  test('a score is bit-for-bit identical regardless of when or how often it is read', async () => {
     const action = fc.record({ pause: fc.nat(5000), points: fc.nat(60), isGood: fc.boolean(), looks: fc.nat(3) })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 30, size: 'max' }), (actions) => {
         const watched = new PeerScores({ decay: 0.93 })
         const unwatched = new PeerScores({ decay: 0.93 })

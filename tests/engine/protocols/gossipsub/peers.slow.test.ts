@@ -40,8 +40,8 @@ describe('a crashed node', () => {
 })
 
 describe('a restarted node', () => {
-  test('a restarted node rebuilds its mesh within seconds and leaves no stale links behind', () => {
-    fc.assert(
+  test('a restarted node rebuilds its mesh within seconds and leaves no stale links behind', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 5000, max: 60_000 }), fc.nat(3000), (seed, crash, pause) => {
         const network = new GossipSubNetwork({ seed }).runUntil(crash)
         network.simulation.crash(7)

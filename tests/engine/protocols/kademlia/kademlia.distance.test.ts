@@ -15,12 +15,12 @@ import { cases, fc } from '../../../support/fast-check.ts'
 import { asNumber, forAllIds, ids } from '../../../support/ids.ts'
 
 describe('xorDistance', () => {
-  test('equals the XOR of the IDs as integers', () => {
-    forAllIds(2, (a, b) => expect(asNumber(xorDistance(a!, b!))).toBe(asNumber(a!) ^ asNumber(b!)))
+  test('equals the XOR of the IDs as integers', async () => {
+    await forAllIds(2, (a, b) => expect(asNumber(xorDistance(a!, b!))).toBe(asNumber(a!) ^ asNumber(b!)))
   })
 
-  test('the XOR distance is 0 only for identical IDs', () => {
-    forAllIds(2, (a, b) => {
+  test('the XOR distance is 0 only for identical IDs', async () => {
+    await forAllIds(2, (a, b) => {
       expect(asNumber(xorDistance(a!, a!))).toBe(0n)
       expect(asNumber(xorDistance(a!, b!)) === 0n).toBe(sameId(a!, b!))
     })
@@ -28,8 +28,8 @@ describe('xorDistance', () => {
 })
 
 describe('compareDistance', () => {
-  test('matches a BigInt comparison of the distances', () => {
-    forAllIds(3, (target, a, b) => {
+  test('matches a BigInt comparison of the distances', async () => {
+    await forAllIds(3, (target, a, b) => {
       const difference = (asNumber(a!) ^ asNumber(target!)) - (asNumber(b!) ^ asNumber(target!))
       expect(Math.sign(compareDistance(target!, a!, b!))).toBe(difference > 0n ? 1 : difference < 0n ? -1 : 0)
     })
@@ -37,8 +37,8 @@ describe('compareDistance', () => {
 })
 
 describe('common prefixes', () => {
-  test('commonPrefixLength() equals the number of leading zero bits in the XOR distance', () => {
-    forAllIds(2, (a, b) => {
+  test('commonPrefixLength() equals the number of leading zero bits in the XOR distance', async () => {
+    await forAllIds(2, (a, b) => {
       const bits = 8 * a!.length
       const distance = asNumber(xorDistance(a!, b!))
       const length = distance === 0n ? 0 : distance.toString(2).length
@@ -63,8 +63,8 @@ describe('common prefixes', () => {
   })
 })
 
-test("closestContacts() matches a BigInt sort by distance and doesn't reorder its input", () => {
-  fc.assert(
+test("closestContacts() matches a BigInt sort by distance and doesn't reorder its input", async () => {
+  await fc.assert(
     fc.property(ids(12), fc.integer({ min: 0, max: 12 }), ([target, ...others], count) => {
       const contacts = others.map((id, i) => ({ id, address: i as Address }))
       const distance = (id: Id): bigint => asNumber(id) ^ asNumber(target!)

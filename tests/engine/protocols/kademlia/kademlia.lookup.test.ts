@@ -169,14 +169,14 @@ function finish(
   return { maxInFlight }
 }
 
-test('a lookup over full routing tables finds the k closest nodes regardless of response order', () => {
+test('a lookup over full routing tables finds the k closest nodes regardless of response order', async () => {
   const contacts = Array.from({ length: 200 }, (_, node) => ({ id: idOf(`node ${node}`), address: node as Address }))
   const tables = contacts.map(({ id }) => new RoutingTable(id, { k: 6 }))
   for (const [node, table] of tables.entries()) {
     for (const contact of deriveStream(1, 'meet', node).shuffle(contacts)) table.seen(contact, 0)
   }
   const world = fc.record({ name: fc.string(), from: fc.integer({ min: 0, max: 199 }), seed: fc.nat() })
-  fc.assert(
+  await fc.assert(
     fc.property(world, fc.integer({ min: 1, max: 8 }), ({ name, from, seed }, alpha) => {
       const key = idOf(name)
       const random = deriveStream(seed, 'order')
@@ -195,7 +195,7 @@ test('a lookup over full routing tables finds the k closest nodes regardless of 
   )
 })
 
-test('for arbitrary responses, a lookup terminates, never repeats a query, and returns only contacts that responded', () => {
+test('for arbitrary responses, a lookup terminates, never repeats a query, and returns only contacts that responded', async () => {
   const behavior = fc.array(
     fc.oneof(fc.constant(undefined), fc.array(fc.integer({ min: 0, max: 59 }), { maxLength: 8 })),
     {
@@ -203,7 +203,7 @@ test('for arbitrary responses, a lookup terminates, never repeats a query, and r
       maxLength: 60,
     },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(behavior, fc.uniqueArray(fc.integer({ min: 0, max: 59 })), fc.nat(), (answers, known, seed) => {
       const random = deriveStream(seed, 'order')
       const lookup = new IterativeLookup(target, byRank(...known), { k: 5, alpha: 3, resiliency: 2 })

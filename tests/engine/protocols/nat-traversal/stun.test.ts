@@ -103,8 +103,8 @@ describe('NAT discovery', () => {
     expect(more).toEqual([])
   })
 
-  test('retransmits and returns the correct result under 5% packet loss', () => {
-    fc.assert(
+  test('retransmits and returns the correct result under 5% packet loss', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(1e6),
         fc.constantFrom(...behaviors),

@@ -18,8 +18,8 @@ const pad = (inside: Uint8Array): Uint8Array => {
   return cell
 }
 
-test('each relay can decrypt only its own onion layer, for any request that fits in a cell', () => {
-  fc.assert(
+test('each relay can decrypt only its own onion layer, for any request that fits in a cell', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 3 }), fc.nat(cellBytes), (count, length) => {
       const path = hops.slice(0, count)
       const capacity = cellBytes - count * layerBytes

@@ -7,8 +7,8 @@ const zeros = 2
 const blocks = fc.record({ previous: fc.string(), text: fc.string({ unit: 'grapheme' }), nonce: fc.nat(1000) })
 
 describe('searchNonce()', () => {
-  test('finds the first nonce that hasWork() accepts, however the search is split into batches', () => {
-    fc.assert(
+  test('finds the first nonce that hasWork() accepts, however the search is split into batches', async () => {
+    await fc.assert(
       fc.property(blocks, fc.integer({ min: 1, max: 300 }), (block, attempts) => {
         let { nonce } = block
         let next: number | undefined
@@ -41,8 +41,8 @@ describe('searchNonce()', () => {
   })
 })
 
-test('two blocks have the same hash only if all their fields match', () => {
-  fc.assert(
+test('two blocks have the same hash only if all their fields match', async () => {
+  await fc.assert(
     fc.property(blocks, blocks, (one, other) => {
       const isSame = JSON.stringify(one) === JSON.stringify(other)
       expect(minedHash(one) === minedHash(other)).toBe(isSame)

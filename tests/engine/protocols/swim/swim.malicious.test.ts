@@ -21,7 +21,7 @@ const update = (member: number, status: MemberUpdate['status'], incarnation: num
 })
 
 describe('SWIM update precedence', () => {
-  test('membership updates produce the same state even if they are reordered or duplicated', () => {
+  test('membership updates produce the same state even if they are reordered or duplicated', async () => {
     const anyUpdate = fc.record({
       member: fc.nat(2),
       status: fc.constantFrom('alive' as const, 'suspect' as const, 'failed' as const),
@@ -33,7 +33,7 @@ describe('SWIM update precedence', () => {
       for (const each of updates) if (members.isNewer(each)) members.set(each)
       return members.list()
     }
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc
           .array(anyUpdate, { maxLength: 12 })
@@ -145,7 +145,7 @@ describe('SWIM with a malicious member', () => {
     expect(nodes[0]!.members.length).toBe(3)
   })
 
-  test('reports malformed messages without changing the membership list or crashing', () => {
+  test('reports malformed messages without changing the membership list or crashing', async () => {
     const field = fc.oneof(fc.nat(5), plainData)
     const someUpdate = fc.record({
       member: field,
@@ -162,7 +162,7 @@ describe('SWIM with a malicious member', () => {
       },
       { requiredKeys: ['type'] },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(message, { minLength: 1, maxLength: 6 }), (messages) => {
         const { simulation, nodes, reports } = group(4)
         const garbage = messages.filter((each) => !isSwimMessage(each, 1000))

@@ -165,9 +165,9 @@ describe('the partition overview', () => {
   })
 })
 
-test('expectedForkDepth() is symmetric and increasing, and never exceeds the mean block count of the slower side', () => {
+test('expectedForkDepth() is symmetric and increasing, and never exceeds the mean block count of the slower side', async () => {
   const blocks = fc.double({ min: 0, max: 400, noNaN: true })
-  fc.assert(
+  await fc.assert(
     fc.property(blocks, blocks, (one, other) => {
       const depth = expectedForkDepth(one, other)
       expect(depth).toBe(expectedForkDepth(other, one))

@@ -44,13 +44,13 @@ describe('presenter schedule', () => {
     expect(firstSlideOf('05-eclipse', course)).toBeUndefined()
   })
 
-  test('each slide starts when the previous one ends, and the last one ends at the total duration', () => {
+  test('each slide starts when the previous one ends, and the last one ends at the total duration', async () => {
     const slide = fc.record({
       minutes: fc.integer({ min: 1, max: 10 }).map((halves) => halves / 2),
       tags: fc.constantFrom('core', 'optional'),
       part: fc.constantFrom('One', 'Two', undefined),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(slide, { minLength: 1, maxLength: 20 }), (frontmatters) => {
         const slides = slidesOf(frontmatters)
         const plans = slides.map(({ no }) => planAt(no, slides)!)

@@ -10,9 +10,9 @@ const states = fc.record({
   speed: fc.constantFrom(0.25, 1, 4),
 })
 
-test("a follower's playback never gets ahead of the presenter's, and continues without seeking if it's only slightly behind", () => {
+test("a follower's playback never gets ahead of the presenter's, and continues without seeking if it's only slightly behind", async () => {
   const pace = 0.5
-  fc.assert(
+  await fc.assert(
     fc.property(states, fc.double({ min: 0, max: 1e6, noNaN: true }), (remote, localPlayhead) => {
       const to = followerSeekTarget(remote, localPlayhead, pace)
       expect(to ?? localPlayhead).toBeLessThanOrEqual(remote.playhead)

@@ -69,8 +69,8 @@ test('nodeAt returns the nearest node within touch distance, or undefined if the
   expect([59, 61].map((y) => nodeAt(places, 10, y))).toEqual([0, undefined])
 })
 
-test('the aggregated grid fits all nodes in at most 1,500 squares, with no empty rows', () => {
-  fc.assert(
+test('the aggregated grid fits all nodes in at most 1,500 squares, with no empty rows', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1e6 }), fc.constantFrom(0.5, 1, 2), (size, ratio) => {
       const { columns, rows, perCell } = cellsFor(size, 400 * ratio, 400)
       const cells = Math.ceil(size / perCell)
