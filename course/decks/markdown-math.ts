@@ -1,4 +1,4 @@
-import type MarkdownIt from 'markdown-it'
+import type { MarkdownIt } from 'markdown-it'
 
 /**
  * As in Pandoc, the dollar signs must hug the formula, and no digit may follow, so that "$5 to $10" stays text. A letter

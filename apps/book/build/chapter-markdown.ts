@@ -1,17 +1,15 @@
 /** The Markdown dialect of `chapter.md`. `apps/book/README.md` describes it. */
 import type { Tone } from '@peerlab/engine'
 import { componentPlugin } from '@mdit-vue/plugin-component'
-import MarkdownIt from 'markdown-it'
+import MarkdownIt, { type Env, type MarkdownIt as Parser, type Token } from 'markdown-it'
 import { coloredTones, toneName } from '../../../recording/tones.ts'
 import type { Source } from '../../../slides/course-module.ts'
 import { sources } from '../../../slides/modules.ts'
 import { math } from './math.ts'
 import { markTerms } from './terms.ts'
 
-export type Token = ReturnType<MarkdownIt['parse']>[number]
-
 /** The state that markdown-it passes to plugins while it compiles one chapter. */
-export interface ChapterEnv {
+export interface ChapterEnv extends Env {
   /** The glossary names that haven't been linked yet. */
   readonly terms: Set<string>
   /** The sources cited so far, by ID. */
@@ -39,7 +37,7 @@ export function textOf({ type, content, children }: Token): string {
 }
 
 /** `[honest]{.good}` colors words with one of the palette's tones, so that they match a figure. */
-function tones(markdown: MarkdownIt): void {
+function tones(markdown: Parser): void {
   markdown.inline.ruler.before('link', 'tone', (state, silent) => {
     if (state.src[state.pos] !== '[') return false
     const [match, words, tone] = /^\[([^[\]]+)\]\{\.(\w+)\}/.exec(state.src.slice(state.pos, state.posMax)) ?? []
@@ -62,10 +60,10 @@ function tones(markdown: MarkdownIt): void {
 }
 
 /** `[Heilman et al.](source:heilman-2015)` links to a source from a module's `sources.ts`. */
-function citations(markdown: MarkdownIt): void {
+function citations(markdown: Parser): void {
   markdown.core.ruler.push('citations', ({ tokens, env }) => {
     for (const link of tokens.flatMap(({ children }) => children ?? [])) {
-      const [, id] = /^source:(.*)/.exec(link.attrGet('href') ?? '') ?? []
+      const [, id] = /^source:(.*)/.exec(String(link.attrGet('href'))) ?? []
       if (id === undefined) continue
       if (!Object.hasOwn(sources, id))
         throw new Error(`Unknown source "${id}". Add it to the sources in its module's index.ts.`)
@@ -78,7 +76,7 @@ function citations(markdown: MarkdownIt): void {
 }
 
 /** A no-break space keeps a number and its unit, such as "97 ms", on one line. */
-function units(markdown: MarkdownIt): void {
+function units(markdown: Parser): void {
   markdown.core.ruler.push('units', ({ tokens }) => {
     for (const token of tokens.flatMap(({ children }) => children ?? []))
       if (token.type === 'text')

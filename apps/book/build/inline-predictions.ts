@@ -1,4 +1,4 @@
-import type { Token } from './chapter-markdown.ts'
+import type { Token } from 'markdown-it'
 
 const predictionTag = /<(Predict|PredictResult)\b((?:[^>"]|"[^"]*")*?)\s*(\/?)>/g
 

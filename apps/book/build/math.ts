@@ -1,5 +1,5 @@
 import { renderToString } from 'katex'
-import type MarkdownIt from 'markdown-it'
+import type { MarkdownIt } from 'markdown-it'
 import { mathTokens } from '../../../course/decks/markdown-math.ts'
 
 /** Renders Slidev's `$x$` and `$$x$$` syntax as MathML, which needs no font files and works with screen readers. */

@@ -1,6 +1,7 @@
 /** Splits a chapter's Markdown into sections and blocks. */
+import type { Token } from 'markdown-it'
 import type { Source } from '../../../slides/course-module.ts'
-import { chapterMarkdown, textOf, type ChapterEnv, type Token } from './chapter-markdown.ts'
+import { chapterMarkdown, textOf, type ChapterEnv } from './chapter-markdown.ts'
 import { expandPredictions } from './inline-predictions.ts'
 import { checkNumbers, parseNumbers } from './numbered-sections.ts'
 

@@ -1,5 +1,5 @@
 /** Links the first mention of each glossary term in a chapter to its definition. */
-import type MarkdownIt from 'markdown-it'
+import type { MarkdownIt } from 'markdown-it'
 import { courseModules } from '../../../slides/modules.ts'
 
 /** Maps each spelling, whether a term or one of its aliases, to the term. */
@@ -49,7 +49,8 @@ export function markTerms(markdown: MarkdownIt): void {
       return self.renderToken(tokens, index, options)
     }
   }
-  markdown.renderer.rules['text'] = (tokens, index, _options, { terms }: { terms: Set<string> }) => {
+  markdown.renderer.rules['text'] = (tokens, index, _options, env) => {
+    const terms = env!['terms'] as Set<string>
     const text = tokens[index]!.content
     if (linkOrHeadingDepth > 0 || text.includes('npx ')) return escapeHtml(text)
     let html = ''

@@ -1,4 +1,4 @@
-import MarkdownIt from 'markdown-it'
+import MarkdownIt, { type Token } from 'markdown-it'
 import { bundledLanguages, codeToHtml } from 'shiki'
 import { codeTheme } from '../../../ui/styles/code-theme.ts'
 
@@ -25,13 +25,10 @@ export interface LinkGroup {
 }
 
 const markdown = new MarkdownIt({ html: true, linkify: true })
-// Disable fuzzy linking, which would mistake a file name such as README.md for a domain.
-markdown.linkify.set({ fuzzyLink: false, fuzzyEmail: false })
+markdown.linkify.set({ fuzzyEmail: false })
 // The wrapper scrolls sideways, so it has to be reachable by keyboard.
 markdown.renderer.rules['table_open'] = () => '<div class="table" tabindex="0"><table>'
 markdown.renderer.rules['table_close'] = () => '</table></div>'
-
-type Token = ReturnType<typeof markdown.parse>[number]
 
 export const { escapeHtml, unescapeAll: unescapeHtml } = markdown.utils
 
@@ -84,7 +81,9 @@ export function readLinkTable(source: string): readonly LinkGroup[] {
       if (child.type !== 'link_open') continue
       const rest = token.children!.slice(at)
       const end = rest.findIndex(({ type }) => type === 'link_close')
-      groups.at(-1)!.links.push({ label: rest.slice(0, end).map(textOf).join(''), href: child.attrGet('href')! })
+      groups
+        .at(-1)!
+        .links.push({ label: rest.slice(0, end).map(textOf).join(''), href: child.attrGet('href') as string })
     }
   }
   return groups

@@ -1,12 +1,11 @@
 import { stripVTControlCharacters } from 'node:util'
-import MarkdownIt from 'markdown-it'
+import MarkdownIt, { type Token } from 'markdown-it'
 import wrapAnsi from 'wrap-ansi'
 import { plainCode, plainText } from '../../../course/labs/code-spans.ts'
 import { printable } from '../../grading/printable.ts'
 import { adaptCommands, type Output } from '../../shared/output.ts'
 
 const markdown = new MarkdownIt()
-type Token = ReturnType<typeof markdown.parse>[number]
 
 /** ASCII, box-drawing characters, and our own symbols each take one column. */
 const singleWidth = /^[ -~─-▟·…→●○■✓✗]*$/

@@ -1,7 +1,5 @@
-import type MarkdownIt from 'markdown-it'
+import type { Token } from 'markdown-it'
 import { directionOf, type Direction } from '../../../shared/text-direction.ts'
-
-type Token = ReturnType<MarkdownIt['parse']>[number]
 
 /**
  * Marks each right-to-left block of a Markdown document. A list, a table, or a quote is laid out as a whole, and an item

@@ -1,6 +1,6 @@
 /** Renders a presenter's Markdown, and rejects the syntax that would otherwise reach the projector as raw text. */
 import katex from 'katex'
-import MarkdownIt from 'markdown-it'
+import MarkdownIt, { type Token } from 'markdown-it'
 import { lineAt } from '../../../shared/component-tags.ts'
 import { directionOf } from '../../../shared/text-direction.ts'
 import { markDirections } from './block-directions.ts'
@@ -9,8 +9,6 @@ import { inlineMath, mathTokens } from '../../../course/decks/markdown-math.ts'
 import { resolveLink } from './plan-links.ts'
 import { pathFrom, videoFix, type Fail, type PlanFiles } from './plan-files.ts'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
-
-type Token = ReturnType<MarkdownIt['parse']>[number]
 
 /** Some Markdown, and the line of its file on which it begins. */
 export interface Excerpt {
@@ -21,8 +19,7 @@ export interface Excerpt {
 
 /** Raw HTML is off, because plans get shared and a script on a slide would run with the presenter's permissions. */
 const markdown = new MarkdownIt({ html: false, linkify: true }).use(mathTokens)
-// Fuzzy linking would mistake a file name such as README.md for a domain.
-markdown.linkify.set({ fuzzyLink: false, fuzzyEmail: false })
+markdown.linkify.set({ fuzzyEmail: false })
 const { escapeHtml } = markdown.utils
 
 const htmlFix =
@@ -80,11 +77,11 @@ export function renderMarkdown(
     if (type === 'math') replaceWithHtml(token, renderMath(content, token.markup === '$$', fail))
     if (type === 'fence') replaceWithHtml(token, renderCode(token, fail))
     if (type === 'link_open') {
-      const { href, opensNewTab } = resolveLink({ href: token.attrGet('href')!, path, line, deck }, files)
+      const { href, opensNewTab } = resolveLink({ href: token.attrGet('href') as string, path, line, deck }, files)
       token.attrSet('href', href)
       if (opensNewTab) token.attrSet('target', '_blank')
     }
-    const source = type === 'image' ? token.attrGet('src')! : undefined
+    const source = type === 'image' ? (token.attrGet('src') as string) : undefined
     if (source !== undefined && !/^(?:https?|data):/i.test(source))
       token.attrSet('src', files.image(pathFrom(path, markdown.utils.lib.mdurl.decode(source, '')), fail))
   }

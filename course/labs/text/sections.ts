@@ -40,7 +40,7 @@ export function linkedAnchors(text: string): string[] {
   return markdown
     .parse(text, {})
     .flatMap(({ children }) => children ?? [])
-    .map((token) => markdown.normalizeLinkText(token.attrGet('href') ?? ''))
+    .map((token) => markdown.normalizeLinkText(String(token.attrGet('href') ?? '')))
     .filter((url) => url.startsWith('#'))
     .map((url) => url.slice(1))
 }

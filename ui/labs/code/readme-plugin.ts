@@ -62,7 +62,7 @@ markdown.core.ruler.push('attachments', ({ tokens, env }) => {
   const root = join(labDir, '..', '..')
   for (const token of tokens.flatMap(({ children }) => children ?? [])) {
     const attribute = token.type === 'image' ? 'src' : 'href'
-    const url = token.attrGet(attribute)
+    const url = token.attrGet(attribute) as string | null
     const path = url === null ? undefined : resolveAttachment(root, basename(labDir), url)
     if (path === undefined) continue
     // Browsers recognize every image format except SVG by its content.
