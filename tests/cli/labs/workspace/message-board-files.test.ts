@@ -37,7 +37,8 @@ test.each(Object.entries(boardStarters))('the blob ID of %s is up to date', (fil
 test("the project pins the repository's version of each dependency", () => {
   const { dependencies, devDependencies } = JSON.parse(originals['labs/message-board/package.json']!)
   const pinned = { ...dependencies, ...devDependencies }
-  const locked = Object.keys(pinned).map((name) => [name, lock.packages[`node_modules/${name}`].version])
+  const dirOf = (name: string): string => `node_modules/${name === 'typescript' ? 'typescript-7' : name}`
+  const locked = Object.keys(pinned).map((name) => [name, lock.packages[dirOf(name)].version])
   expect(pinned).toEqual(Object.fromEntries(locked))
 })
 
