@@ -44,11 +44,9 @@ function withPageScript(html: string, path: string, script: string): string {
   // Browsers refuse to load modules from file: URLs.
   const needsServer = assets.some((element) => element.includes('type="module"'))
   const tag = `<script data-page="${escapeMarkup(path)}"${needsServer ? ' data-needs-server' : ''}>${script}</script>`
-  return (
-    html
-      .replace(headElements, (element) => (element === assets[0] ? deferred : assets.includes(element) ? '' : element))
-      // The encoding has to be declared within the first 1,024 bytes.
-      .replace(/<meta charset=[^>]*>/i, '')
-      .replace(/<head\b[^>]*>/, (head) => `${head}<meta charset="utf-8">${tag}`)
-  )
+  return html
+    .replace(headElements, (element) => (element === assets[0] ? deferred : assets.includes(element) ? '' : element))
+    // The encoding has to be declared within the first 1,024 bytes.
+    .replace(/<meta charset=[^>]*>/i, '')
+    .replace(/<head\b[^>]*>/, (head) => `${head}<meta charset="utf-8">${tag}`)
 }
