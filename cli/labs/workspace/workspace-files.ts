@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { labLibs } from '../../../compiler/labs/global-types.ts'
 import { engineEntries } from '../../../compiler/engine-entries.ts'
 import { attachmentsOf } from '../../../course/labs/attachments.ts'
 import { testFileOf } from '../../../course/labs/manifest.ts'
@@ -93,7 +94,7 @@ export function starterFiles(manifest: Manifest): [path: string, text: string][]
 export function tsconfig(dir: string): string {
   const compilerOptions = {
     target: 'es2024',
-    lib: ['es2024', 'dom'], // The DOM library declares `console`.
+    lib: [...labLibs, 'dom'], // The DOM library declares `console`.
     types: [],
     module: 'esnext',
     moduleResolution: 'bundler',

@@ -25,6 +25,7 @@ test.each([
 
 test.each([
   'const xor = (a: Uint8Array, b: Uint8Array) => a.map((x, i) => x ^ b[i])',
+  'new Map<number, string>().getOrInsert(1, new Uint8Array(1).toHex())',
   "host.send(host.neighbors[0], { type: 'hello' })",
   "type Entry = { key: string }; host.storage.set('log', host.storage.get('log') as Entry[])",
 ])('accepts the obvious way to write %s', (body) => {

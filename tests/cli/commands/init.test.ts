@@ -158,7 +158,7 @@ describe('a workspace', () => {
       expect(path).toEqual(expect.stringMatching(/^(?:\.\/|\.\.\/\.\.\/)engine/))
       expect(existsSync(resolve(folder, path))).toBe(true)
       expect(Object.values(compilerOptions)).not.toContain(false)
-      expect(compilerOptions).toMatchObject({ strict: true, types: [], lib: ['es2024', 'dom'] })
+      expect(compilerOptions).toMatchObject({ strict: true, types: [], lib: expect.arrayContaining(['es2025', 'dom']) })
       expect(include).toEqual(expect.arrayContaining(['labs']))
     },
   )

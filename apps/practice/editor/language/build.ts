@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { basename, join, posix, relative, sep } from 'node:path'
 import { build } from 'esbuild'
 import ts from 'typescript'
+import { labLibs } from '../../../../compiler/labs/global-types.ts'
 import { scriptGlobal } from './script-name.ts'
 import type { Texts } from './service.ts'
 
@@ -16,7 +17,7 @@ export function collectDeclarations(): Texts {
     target: ts.ScriptTarget.ES2024,
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
-    lib: ['lib.es2024.d.ts'],
+    lib: labLibs.map((lib) => `lib.${lib}.d.ts`),
     types: [],
     strict: true,
     allowImportingTsExtensions: true,
