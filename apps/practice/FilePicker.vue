@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { labs, type Lab } from '../../ui/labs/code/labs.ts'
-import { relatedLabs, saveLoaded } from './files.ts'
+import { saveLoaded } from './files.ts'
 import { unpack } from './lab-archive.ts'
 import { strings } from './strings.ts'
 
@@ -22,10 +22,9 @@ async function read(): Promise<void> {
     found: {},
     warnings: [strings.files.problem(error.message)],
   }))
-  const loaded = (lab ? relatedLabs(lab) : labs).filter(({ id }) => id in found)
   const names = uploads.map(({ name }) => name).join(', ')
-  const status = [saveLoaded(loaded, found, lab?.id), ...warnings].join(' ').trim()
-  emit('done', loaded.length > 0 || status ? status : strings.files.notFound(names, lab?.files[0]))
+  const status = [saveLoaded(found, lab), ...warnings].join(' ').trim()
+  emit('done', status || (lab && lab.id in found) ? status : strings.files.notFound(names, lab?.files[0]))
 }
 </script>
 

@@ -40,26 +40,37 @@ export function downloadLab(lab: Lab, work: Work): Promise<string> {
 }
 
 /**
- * Saves the loaded files of these labs, and returns sentences that say what happened.
+ * Saves the loaded files, and returns sentences that say what happened.
  *
- * @param shownLab the lab whose editor is open, and so needs no confirmation
+ * @param shownLab the lab whose editor is open. Only it and its related lab are replaced.
  */
-export function saveLoaded(loaded: readonly Lab[], found: FilesByLab, shownLab?: string): string {
-  const labsByResult = { loaded: [] as string[], replaced: [] as string[], skipped: [] as string[] }
+export function saveLoaded(found: FilesByLab, shownLab?: Lab): string {
+  const loaded = labs.filter(({ id }) => id in found)
+  const wanted = shownLab ? relatedLabs(shownLab) : labs
+  const labsByResult = {
+    loaded: [] as string[],
+    replaced: [] as string[],
+    skipped: [] as string[],
+    other: [] as string[],
+  }
   for (const { id, starter } of loaded) {
     // An archive of the whole course contains the starter code for every lab that the student hasn't worked on.
     if (haveSameText({ ...starter, ...found[id] }, starter)) {
-      labsByResult.skipped.push(id)
+      if (wanted.some((lab) => lab.id === id)) labsByResult.skipped.push(id)
+      continue
+    }
+    if (!wanted.some((lab) => lab.id === id)) {
+      labsByResult.other.push(id)
       continue
     }
     const work = withStarter(workStore.read(id), starter)
     const updated = overlayFiles(work, found[id]!, starter)
     workStore.write(id, { ...updated, loadedAt: Date.now() })
-    if (id === shownLab && loaded.length === 1) continue
+    if (id === shownLab?.id && loaded.length === 1) continue // The editor shows that it worked.
     labsByResult.loaded.push(id)
     if (updated.before !== undefined && updated.before !== work.before) labsByResult.replaced.push(id)
   }
-  return (['loaded', 'replaced', 'skipped'] as const)
+  return (['loaded', 'replaced', 'skipped', 'other'] as const)
     .flatMap((kind) => (labsByResult[kind].length === 0 ? [] : strings.list[kind](labsByResult[kind])))
     .join(' ')
 }

@@ -16,7 +16,10 @@ export interface Standing {
 export function scoreOf(lab: Lab, { passed, outdated, unchecked = outdated?.tasks ?? [] }: Standing) {
   const earned = passed.filter((id) => lab.tasks.some((task) => task.id === id) && !outdated?.tasks.includes(id))
   if (unchecked.length === 0) return { earned, text: describe(lab, earned, '') }
-  const caveat = outdated ? describeOutdated(outdated.reason) : strings.unchecked(unchecked.length, lab.tasks.length)
+  const caveat =
+    outdated && earned.length === 0
+      ? describeOutdated(outdated.reason)
+      : strings.unchecked(unchecked.length, lab.tasks.length)
   return { earned, text: earned.length === 0 ? strings.noScore : describe(lab, earned, '+'), caveat }
 }
 

@@ -29,6 +29,7 @@ export const strings = {
     replaced: (labs: readonly string[]) => `Your previous code is under “History” in ${labs.join(', ')}.`,
     skipped: (labs: readonly string[]) =>
       `Skipped these labs because their starter code is unchanged: ${labs.join(', ')}.`,
+    other: (labs: readonly string[]) => `To load ${labs.join(', ')} as well, use “Load files” under “All labs”.`,
   },
   /** Explains why practice scores don't count as grades. */
   scoreDisclaimer: [

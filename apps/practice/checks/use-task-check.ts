@@ -47,10 +47,10 @@ export function useTaskCheck(lab: Lab, step: Readonly<Ref<Step>>, labWork: LabWo
     change({ failures: { ...work.value.failures, ...Object.fromEntries(tasks.map((task) => [task, failedDigest])) } })
   }
 
-  /** Establishes the lab's score. If every task has a result, it repeats the failed ones. */
+  /** Establishes the lab's score. It repeats the failed tasks too, because their messages aren't saved. */
   function checkRest(): Promise<void> {
-    const { unchecked, failed } = results.value
-    return check(unchecked.length > 0 ? unchecked : failed, lab.tasks.length)
+    const open = lab.tasks.map(({ id }) => id).filter((id) => !results.value.passed.includes(id))
+    return check(open, lab.tasks.length)
   }
 
   /** @param forStep is passed in, because the student may move to another task while the code compiles */

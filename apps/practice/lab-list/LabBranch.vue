@@ -1,7 +1,7 @@
 <!-- A link to a lab's challenge, with the medal that the student has won, or to an ungraded extra lab. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { describeMedal, medalOf } from '../../../course/labs/challenges.ts'
+import { medalOf } from '../../../course/labs/challenges.ts'
 import { strings } from '../strings.ts'
 import { labLabel } from './lab-labels.ts'
 import type { LabRow } from './lab-path.ts'
@@ -10,7 +10,7 @@ const { lab } = defineProps<{ lab: LabRow }>()
 const medal = computed(() => (lab.progress.outdated ? 'none' : medalOf(lab.passed)))
 const text = computed(() => {
   if (lab.challengeOf === undefined) return `+ ${labLabel(lab).name}`
-  return medal.value === 'none' ? strings.list.challenge : describeMedal(medal.value)
+  return medal.value === 'none' ? strings.list.challenge : medal.value
 })
 </script>
 

@@ -87,8 +87,10 @@ const hasOpenPrediction = computed(() =>
         >
           {{ strings.results.checkAgain }}
         </button>
+        <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ strings.results.download }}</button>
       </div>
       <p class="soft note">{{ [strings.results.hiddenTests, seedNote].filter(Boolean).join(' ') }}</p>
+      <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
     </DefineStanding>
     <p v-if="trouble" class="trouble" role="alert"><CodeText :text="trouble" /></p>
     <LabResults
@@ -114,9 +116,7 @@ const hasOpenPrediction = computed(() =>
         <button v-if="lab.text.outro" type="button" class="text-link" @click="drawer.open('explore')">
           {{ strings.drawers.explore }}
         </button>
-        <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ strings.results.download }}</button>
       </p>
-      <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
     </LabResults>
     <div v-else class="remaining">
       <Standing />
@@ -132,12 +132,10 @@ const hasOpenPrediction = computed(() =>
         </template>
       </ul>
       <p class="links">
-        <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ strings.results.download }}</button>
         <button v-if="lab.text.outro" type="button" class="text-link" @click="drawer.open('explore')">
           {{ strings.drawers.explore }}
         </button>
       </p>
-      <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
       <PostmortemView v-if="postmortem" :postmortem="postmortem" :is-solved="false" />
     </div>
   </div>

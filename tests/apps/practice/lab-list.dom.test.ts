@@ -106,3 +106,11 @@ test('History keeps a helper that Load replaces', async () => {
   expect(versions.map(({ files }) => files)).toEqual([withHelpers])
   expect(page.get('[role=status]').text()).toBe(`${strings.list.loaded(['alpha'])} ${strings.list.replaced(['alpha'])}`)
 })
+
+test("a lab's own Load leaves the archive's other labs alone, and says how to load them", async () => {
+  await open()
+  const { saveLoaded } = await import('../../../apps/practice/files.ts')
+  const status = saveLoaded({ alpha: { 'alpha.ts': '// mine' }, beta: { 'beta.ts': '// mine' } }, alpha)
+  expect(status).toBe(`${strings.list.loaded(['alpha'])} ${strings.list.other(['beta'])}`)
+  expect(localStorage.getItem(workStorageKey('beta'))).toBeNull()
+})

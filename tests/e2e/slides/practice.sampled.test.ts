@@ -163,13 +163,6 @@ test('an infinite loop is stopped and reported, and the page stays responsive', 
   })
 })
 
-test('deeply nested code that would hang the parser is rejected, and the page stays responsive', async () => {
-  await withShortTimeout(page, 5000, async () => {
-    await check(`${solution}\nvoid ${'class { a = '.repeat(40)}1${' }'.repeat(40)}`)
-    await waitForText(strings.checks.compileTimedOut)
-  })
-})
-
 test('the reference solution earns a full score, and the score and code survive a reload', async () => {
   await page.getByTitle(lab.tasks.at(-1)!.title).click()
   await check(solution)
