@@ -1,6 +1,6 @@
 /** Finds the step at which hole punching went wrong. */
 import { address, listOf, shapeOf, whole, type TracedEvent } from '@peerlab/engine'
-import { brokenRule, fieldsOf, plural, wellFormed, type Violation } from '@peerlab/engine/judging'
+import { brokenRule, fieldsOf, plural, wellFormed, type RuleFacts, type Violation } from '@peerlab/engine/judging'
 import { stepsTo } from '@peerlab/engine/measures'
 import { describeClose, findClose, nameSecret } from './diagnosis.ts'
 import { alice, bob, nodeLabel, other, relay, type PunchEvidence } from './evidence.ts'
@@ -101,7 +101,7 @@ export function describeFailedPunch(evidence: PunchEvidence, node: number): Viol
  *
  * @param until the event in which the payload arrived, or else `say` itself
  */
-export function findClosedCircuit(evidence: PunchEvidence, say: TracedEvent, until: number): Violation | undefined {
+export function findClosedCircuit(evidence: PunchEvidence, say: TracedEvent, until: number): RuleFacts | undefined {
   const { trace, reportsOf, nodeNames } = evidence
   const close = findClose(evidence, say.node, until)
   if (close === undefined) return undefined
@@ -114,7 +114,7 @@ export function findClosedCircuit(evidence: PunchEvidence, say: TracedEvent, unt
   const punch = isConnected(other(say.node)) && !isConnected(say.node) && describeFailedPunch(evidence, say.node)
   const name = nodeLabel(say.node)
   const closing = stepsTo(trace, notice?.number ?? close.cause, nodeNames).slice(notice ? -3 : -1)
-  return brokenRule('nat/deliver-payload', {
+  return {
     should: `${name} should have a direct path or an open circuit for its data`,
     but: `${describeClose(close)}, ${close.from === say.node ? 'without connecting' : `and ${name} hadn't connected`} directly`,
     cause: punch ? `${punch.expected}, but ${punch.sentence!.but}.` : undefined,
@@ -124,5 +124,5 @@ export function findClosedCircuit(evidence: PunchEvidence, say: TracedEvent, unt
     nodes: [relay],
     mark: 'no path',
     state: ['direct'],
-  })
+  }
 }

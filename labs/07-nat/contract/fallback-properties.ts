@@ -184,7 +184,6 @@ export const deliversPayloads: PunchProperty = {
       const isSentDirectly = packet !== undefined && packet.to !== relay
       const needsCircuit = !isDirect && !isSentDirectly && heard === undefined
       const closed = needsCircuit && findClosedCircuit(evidence, trace.event(number), arrival?.number ?? number)
-      if (closed) return closed
       const isSenderAtFault = arrival === undefined || isSentDirectly !== isDirect
       const path = isDirect ? 'directly' : 'through the relay'
       const sent = packet === undefined ? 'nothing' : isSentDirectly ? 'it directly' : 'it to the relay'
@@ -209,7 +208,10 @@ export const deliversPayloads: PunchProperty = {
         fields: ['payload', 'token'],
         state: isDirect && payload ? ['token'] : [],
       }
-      return brokenRule('nat/deliver-payload', { ...(isSenderAtFault ? sending : receiving), shows: ['background'] })
+      return brokenRule(
+        'nat/deliver-payload',
+        closed || { ...(isSenderAtFault ? sending : receiving), shows: ['background'] },
+      )
     }
     return undefined
   },

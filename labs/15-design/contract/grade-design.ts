@@ -105,11 +105,12 @@ function chosenParameters(brief: Brief, code: Pick<Subject, 'call'>): { readonly
   }
   const should = `design('${id}') should return ${wanted}`
   const note = `Start from ${startLink(brief)}`
-  if (typeof reply.value !== 'string')
-    throw invalidDesign('design/no-link', { should, but: `it returned ${show(reply.value)}`, note })
-  if (reply.value.trim() === '') {
-    const facts = { should: 'Each brief should have a design', but: `${id} isn't started`, note }
-    throw invalidDesign('design/no-link', facts, { isUnstarted: true })
+  if (typeof reply.value !== 'string' || reply.value.trim() === '') {
+    const isEmpty = typeof reply.value === 'string'
+    const facts = isEmpty
+      ? { should: 'Each brief should have a design', but: `${id} isn't started` }
+      : { should, but: `it returned ${show(reply.value)}` }
+    throw invalidDesign('design/no-link', { ...facts, note }, isEmpty ? { isUnstarted: true } : {})
   }
   const { spec } = parseDesignLink(reply.value, should)
   if (spec.scenario !== scenario)

@@ -66,7 +66,8 @@ test('the questions count the frames and bodies of the ping stream', async () =>
 })
 
 test("the debugger shows the streams in the student's session", async () => {
-  const subject = new Tracer().attach(await importLabCode(solution))
+  const exports = await importLabCode(solution)
+  const subject = new Tracer().attach(() => exports)
   const spec = toSpec({ title: 'accept', target: 'Session', steps: [update(4, 0, 'SYN')] }, { cuts: [], nodes: [1] })
   gather(spec, subject, 'Libp2pNode')
   expect(subject.inspect(1)!.fields.entries).toMatchObject([
