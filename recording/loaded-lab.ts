@@ -1,5 +1,5 @@
 import { sha256, type SubstituteProtocol } from '@peerlab/engine'
-import { LocalSubject, substituteWith, type Subject } from '@peerlab/engine/judging'
+import { substituteWith, type Subject } from '@peerlab/engine/judging'
 import type { SourceLocator } from './debugger/tracer.ts'
 
 /** A student's lab code, ready to run. `code` is a prefix of the source's SHA-256 hash. */
@@ -11,15 +11,7 @@ export interface LoadedLab {
   readonly locator?: SourceLocator
 }
 
-/**
- * @param exports the exports of the student's file
- * @param className the name of the exported protocol class
- */
-export function loadedLab(exports: Record<string, unknown>, className: string, source: string): LoadedLab {
-  return labOfSubject(new LocalSubject(exports), className, source)
-}
-
-/** Like {@link loadedLab}, for code that isn't a JavaScript module. */
+/** @param className the name of the exported protocol class */
 export function labOfSubject(subject: Subject, className: string, source: string): LoadedLab {
   return { subject, substitute: substituteWith(subject, { class: className }), className, code: hashSource(source) }
 }

@@ -6,8 +6,6 @@ export interface FoundImport {
   readonly isDynamic: boolean
   /** Set if the code may well load without it: it's an `import type`, or only a guess at what `require` gets. */
   readonly isOptional: boolean
-  /** The offset of the specifier's opening quote. */
-  readonly at: number
 }
 
 type PlacedToken = Token & { readonly at: number }
@@ -42,11 +40,11 @@ export function findImports(text: string): FoundImport[] {
     const isDynamic = isCallOf('import', i)
     const isStatement = type === 'StringLiteral' && (valueAt(i - 1) === 'import' || endsClause(i - 1))
     if (isStatement || isDynamic || isCallOf('require', i)) {
-      found.push({ specifier, isDynamic, isOptional: isStatement && isTypeOnly, at })
+      found.push({ specifier, isDynamic, isOptional: isStatement && isTypeOnly })
     } else if (hasComputedRequire) {
       const isAppended = valueAt(i - 1) === '+' && isLiteral(tokens[i - 2])
       const prefix = isAppended ? found.pop()!.specifier : ''
-      found.push({ specifier: prefix + specifier, isDynamic, isOptional: true, at })
+      found.push({ specifier: prefix + specifier, isDynamic, isOptional: true })
     }
   }
   return found

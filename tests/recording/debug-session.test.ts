@@ -2,7 +2,8 @@ import { readLink, toLink, type Address, type Host, type RunSpec } from '@peerla
 import { describe, expect, test } from 'vitest'
 import { DebugSession } from '../../recording/debugger/debug-session.ts'
 import { captureLog } from '../../recording/debugger/replay.ts'
-import { loadedLab, type LoadedLab } from '../../recording/loaded-lab.ts'
+import type { LoadedLab } from '../../recording/loaded-lab.ts'
+import { loadedLab } from '../support/loaded-lab.ts'
 import { recordPicture } from '../../recording/record-picture.ts'
 import { opensDebugger } from '../../ui/debugger/opens-debugger.ts'
 

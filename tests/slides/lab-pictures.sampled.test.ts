@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { answerVersions } from '../../cli/labs/course/answer-versions.ts'
-import { loadedLab } from '../../recording/loaded-lab.ts'
+import { loadedLab } from '../support/loaded-lab.ts'
 import { recordPicture } from '../../recording/record-picture.ts'
 import { compareRuns } from '../../ui/pictures/compare-runs.ts'
 import { PictureRun, requestFor, sceneWith } from '../../ui/pictures/lab-picture.ts'

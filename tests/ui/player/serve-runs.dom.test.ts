@@ -1,7 +1,7 @@
 import * as engine from '@peerlab/engine'
 import { Hello } from '@peerlab/engine/protocols'
 import { expect, test, vi } from 'vitest'
-import { loadedLab } from '../../../recording/loaded-lab.ts'
+import { loadedLab } from '../../support/loaded-lab.ts'
 import { record } from '../../../recording/record.ts'
 import type { PlayerResponse, PlayerRequest } from '../../../ui/player/messages.ts'
 import { mockModules } from '../support/mock-modules.ts'
