@@ -8,7 +8,7 @@ import type { OwnSlide, SlideChanges, SlideOverrides, Step, Workshop } from './w
 /** The planned duration of a slide that doesn't state one. */
 export const defaultMinutes = 1
 
-export interface ShownSlide extends Pick<SlideOverrides, 'titleHtml' | 'subtitleHtml'> {
+export interface ShownSlide extends Pick<SlideOverrides, 'titleHtml' | 'subtitleHtml' | 'isCaptioned'> {
   /** Unique within the presentation, and unaffected by adding or skipping other slides. For example, `03-gossip/fanout`. */
   readonly id: string
   /** The ids of former slides that this one replaces, in the same form. */

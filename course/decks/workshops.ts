@@ -1,7 +1,7 @@
 /** A workshop plan in the form that the slides use. The CLI builds it from a YAML file, such as those in `plans/`. */
 
 export interface Workshop {
-  /** True if the spoken lines in the plan's notes are public, and can be shown as captions. A plan file can't set it. */
+  /** True if any of the slides is captioned. */
   readonly hasCaptions?: true
   readonly title: string
   /** The presenter's name. */
@@ -38,8 +38,10 @@ export interface SlideOverrides {
   readonly subtitleHtml?: string
   readonly minutes?: number
   readonly isOptional?: boolean
-  /** Empty in the copy of the plan that the audience receives. */
+  /** The audience's copy of the plan has only the captions. */
   readonly notesHtml?: string
+  /** True if the spoken lines in the notes are a lecture's, and therefore public. A plan file can't set it. */
+  readonly isCaptioned?: true
 }
 
 /** The front matter that adapts a slide to a plan that skips related slides. */

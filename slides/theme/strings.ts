@@ -153,6 +153,7 @@ export const strings = {
   },
   captions: {
     title: 'Captions',
+    none: 'This slide has no captions.',
     position: (slide: number, slides: number) => `${slide} / ${slides}`,
     length: (slides: number, minutes: number) => `${slides} slides at your own pace, in up to ${minutes} minutes`,
     turnPhone: 'Turn your phone sideways for a larger picture.',

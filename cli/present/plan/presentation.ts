@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import { assembleSlides, type ShownSlide } from '../../../course/decks/assemble-slides.ts'
 import { keepSpokenLines } from '../../../course/decks/script.ts'
 import type { DeckSlide } from '../../../course/decks/slide-ids.ts'
-import { hasLab, workshopElementId, type Workshop } from '../../../course/decks/workshops.ts'
+import { hasLab, workshopElementId, type SlideOverrides, type Workshop } from '../../../course/decks/workshops.ts'
 import { planFilesPath, type PresentationPage } from '../../../stage/protocol/presentation.ts'
 import type { Branding } from '../../../stage/protocol/summary.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
@@ -12,9 +12,6 @@ import { readDecks, resolveDeck, type Deck } from '../start/decks.ts'
 import { findPlan, type PlanLocation } from './find-plan.ts'
 import { readCourse } from './read-course.ts'
 import { readPlan, type Plan } from './read-plan.ts'
-
-/** The only plans whose spoken lines we publish. Any other notes may be private. */
-const captionedPlans = ['lecture', 'lecture-45', 'lecture-20']
 
 /** What a command presents: the whole course, one module, or a plan. */
 export interface Presentation {
@@ -44,7 +41,7 @@ export function resolvePresentation(module: string | undefined, planName: string
   const isNeeded = (each: Deck): boolean =>
     module === undefined ? (location === undefined ? hasBuildTools() : !location.isBuiltIn) : each.id === deck.id
   const course = readCourse(undefined, readDecks().filter(isNeeded))
-  const plan = location && withCaptions({ ...location, ...readPlan(location.path, course) })
+  const plan = location && withCaptions({ ...location, ...readPlan(location.path, course) }, course)
   const moduleId = module === undefined ? undefined : deck.id
   const slides = assembleSlides(course, plan?.workshop ?? moduleId ?? '')
   const page: PresentationPage = {
@@ -61,9 +58,9 @@ export function brandingOf({ workshop: { title, name, logo }, files }: Plan): Br
   return { title, name, logo: image && `data:${image.type};base64,${Buffer.from(image.bytes).toString('base64')}` }
 }
 
-function withCaptions(plan: Plan & PlanLocation): Plan & PlanLocation {
-  const isCaptioned = plan.isBuiltIn && captionedPlans.includes(plan.id)
-  return isCaptioned ? { ...plan, workshop: { ...plan.workshop, hasCaptions: true } } : plan
+function withCaptions(plan: Plan & PlanLocation, course: readonly DeckSlide[]): Plan & PlanLocation {
+  const hasCaptions = assembleSlides(course, plan.workshop).some(({ isCaptioned }) => isCaptioned)
+  return hasCaptions ? { ...plan, workshop: { ...plan.workshop, hasCaptions } } : plan
 }
 
 function addedIn(slides: readonly ShownSlide[], workshop: Workshop | undefined): readonly string[] {
@@ -77,10 +74,10 @@ function addedIn(slides: readonly ShownSlide[], workshop: Workshop | undefined):
 
 /** Returns the HTML element from which the slides read a plan. */
 export function workshopElement(workshop: Workshop, withNotes: boolean, id = workshopElementId): string {
-  const publicNotes = (html: string): string => (workshop.hasCaptions ? keepSpokenLines(html) : '')
-  const json = JSON.stringify(workshop, (key, value: unknown) =>
-    key === 'notesHtml' && !withNotes ? publicNotes(String(value)) : value,
-  )
+  const json = JSON.stringify(workshop, function (this: SlideOverrides, key, value: unknown) {
+    if (key !== 'notesHtml' || withNotes) return value
+    return this.isCaptioned ? keepSpokenLines(String(value)) : ''
+  })
   // With "<" escaped, no title can close the element.
   return `<script type="application/json" id="${id}">${json.replaceAll('<', '\\u003c')}</script>`
 }

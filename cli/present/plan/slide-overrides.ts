@@ -1,5 +1,6 @@
 /** Reads the title, notes, and other values that a plan sets for a slide. */
 import type { SlideOverrides } from '../../../course/decks/workshops.ts'
+import { isLectureScript } from './lecture-scripts.ts'
 import type { PlanFiles } from './plan-files.ts'
 import { renderLine, renderMarkdown, type Excerpt } from './render-markdown.ts'
 import { quote, type YamlValue } from '../../shared/yaml-file.ts'
@@ -24,12 +25,14 @@ export function readSlideEntry(item: YamlValue, keys: readonly (keyof OverrideFi
 export function readOverrides(fields: OverrideFields, files: PlanFiles): SlideOverrides {
   const { title, subtitle, minutes, optional, notes } = fields
   const heading = title && renderLine(excerptOf(title), files)
+  const notesHtml = notes && renderMarkdown(excerptOf(notes), files).html
   return {
     ...(heading && { title: heading.text, titleHtml: heading.html }),
     ...(subtitle && { subtitleHtml: subtitle.isEmpty ? '' : renderLine(excerptOf(subtitle), files).html }),
     ...(minutes && { minutes: minutes.minutes() }),
     ...(optional && { isOptional: optional.boolean() }),
-    ...(notes && { notesHtml: renderMarkdown(excerptOf(notes), files).html }),
+    ...(notesHtml !== undefined && { notesHtml }),
+    ...(notesHtml !== undefined && isLectureScript(notesHtml) && { isCaptioned: true }),
   }
 }
 

@@ -6,6 +6,7 @@ import { computed, useTemplateRef } from 'vue'
 import { nextStep, previousStep, useSlideSteps } from '../../../ui/room/clicker.ts'
 import { offeredPlans } from '../../../ui/room/offered-plans.ts'
 import { isSelfPaced } from '../../../ui/votes/own-guesses.ts'
+import { shownSlides } from '../deck/select-slides.ts'
 import { useScrollToBeat } from '../deck/use-scroll-to-beat.ts'
 import { strings } from '../strings.ts'
 import OwnPrediction from './OwnPrediction.vue'
@@ -15,7 +16,11 @@ import { useFinishedDemo } from './use-finished-demo.ts'
 
 const deck = useNav()
 const { slides, currentSlideNo, hasNext } = deck
-const notesHtml = computed(() => slides.value[currentSlideNo.value - 1]?.meta.slide.noteHTML ?? '')
+/** A projector has all of the presenter's notes, including the private ones. */
+const isCaptioned = computed(() => shownSlides[currentSlideNo.value - 1]?.isCaptioned === true)
+const notesHtml = computed(
+  () => (isCaptioned.value && slides.value[currentSlideNo.value - 1]?.meta.slide.noteHTML) || '',
+)
 // In a small window, a press first shows the rest of the current lines. It comes before the steps of the lines themselves.
 useSlideSteps({
   comesFirst: true,
@@ -50,7 +55,8 @@ const isAtStart = computed(() => currentSlideNo.value === 1 && lines.value.every
         :data-state="isCurrent ? 'current' : 'done'"
         v-html="html"
       />
-      <RunProgress v-if="awaitedRun" :run="awaitedRun" :labels="strings.captions.wait" data-state="current" />
+      <p v-if="!isCaptioned" data-state="done">{{ strings.captions.none }}</p>
+      <RunProgress v-else-if="awaitedRun" :run="awaitedRun" :labels="strings.captions.wait" data-state="current" />
       <OwnPrediction v-if="isSelfPaced" />
     </div>
     <div v-if="isSelfPaced" class="caption-steps">

@@ -1,7 +1,7 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { builtInPlans } from '../../../../cli/present/plan/find-plan.ts'
+import { builtInPlans, findPlan } from '../../../../cli/present/plan/find-plan.ts'
 import { resolvePresentation } from '../../../../cli/present/plan/presentation.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
@@ -29,13 +29,26 @@ describe('a page without notes', () => {
     },
   )
 
-  test('has none of the notes of another built-in plan', () => {
-    expect(publicNotes('workshop')).toBe('')
+  test('has none of the notes of a plan without a lecture', () => {
+    expect(publicNotes('half-day')).toBe('')
+    expect(resolvePresentation(undefined, 'half-day').plan.workshop.hasCaptions).toBeUndefined()
   })
 
-  test('has none of the notes of a user’s plan, even if it’s named lecture and includes the lecture', () => {
-    const plan = writePlan('lecture.yaml', 'agenda:\n- plan: lecture\n- {break: 5, notes: "- **SAY** A secret."}')
+  test.each([
+    ['includes the lecture', 'agenda:\n- plan: lecture\n'],
+    ['is a copy of the lecture', readFileSync(findPlan('lecture').path, 'utf8').replaceAll('**DO**', '**DO** Smile.')],
+  ])('has the lecture’s lines, but not the presenter’s own, in a plan that %s', (_, yaml) => {
+    const indent = /^( *)- (?:plan|module)/m.exec(yaml)[1]
+    const plan = writePlan('lecture.yaml', `${yaml}${indent}- {break: 5, notes: "- **SAY** A secret."}`)
     expect(resolvePresentation(undefined, plan).page.head(true)).toContain('A secret')
-    expect(publicNotes(plan)).toBe('')
+    expect(publicNotes(plan)).toBe(publicNotes('lecture'))
+  })
+
+  test('keeps the captions of a slide with a new title, but not of one with reworded notes', () => {
+    const changes = '[{slide: flooding, title: Ours}, {slide: fanout, notes: "- **SAY** Our budget."}]'
+    const plan = writePlan('reworded.yaml', `agenda:\n- plan: lecture\ncourse-slides: ${changes}`)
+    const { slides } = resolvePresentation(undefined, plan)
+    expect(slides.filter(({ isCaptioned }) => !isCaptioned).map(({ id }) => id)).toEqual(['03-gossip/fanout'])
+    expect(publicNotes(plan)).not.toContain('Our budget')
   })
 })

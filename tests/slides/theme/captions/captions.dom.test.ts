@@ -40,6 +40,7 @@ async function open(query: object = { captions: 'on' }, workshop: object = { has
     '@slidev/client/state/index.ts': { toggleOverview: () => {} },
     'vue-router': { useRouter: () => ({ currentRoute, replace: (route) => (currentRoute.value = route) }) },
     '/ui/room/workshop.ts': { workshop },
+    '/slides/theme/deck/select-slides.ts': { shownSlides: slides.map(() => ({ isCaptioned: true })) },
   })
   const page = mount((await import('../../../../slides/theme/captions/SlideCaptions.vue')).default)
   await settle()
