@@ -135,6 +135,14 @@ export const patches: readonly Patch[] = [
     ],
   },
   {
+    files: ['composables/useSlideInfo.ts'],
+    reason: 'If an author saves while a page is loading, its notes miss that save, and can stop following later ones.',
+    replacements: [
+      ['import { getSlide }', `import { followSaves } from ${specifierOf('follow-saves.ts')}\nimport { getSlide }`],
+      [/info,(?=\s+update,)/, 'info: followSaves(no, info),'],
+    ],
+  },
+  {
     files: ['logic/dark.ts', 'state/storage.ts'],
     reason: 'Slidev works without localStorage, but shows a blank page if the browser blocks access to it.',
     replacements: [['import {', "try { localStorage.getItem('') } catch { delete window.localStorage }\nimport {"]],

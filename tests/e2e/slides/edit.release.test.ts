@@ -19,9 +19,13 @@ test.each(['presenter/1', 'overview', 'notes-edit'])('/%s follows a saved note, 
   const [browser] = await Promise.all([launchBrowser(), server.ready()])
   onTestFinished(() => browser.close())
   const page = await browser.newPage()
+  const request = page.waitForRequest(/useSlideInfo/, { timeout: 120_000 })
   await page.goto(server.url + path)
+  const slideInfoUrl = (await request).url()
   await page.getByText('Old', { exact: true }).dblclick({ timeout: 120_000 })
   expect(await page.locator('textarea').count()).toBe(0)
+  // A save while the page is loading makes Vite load this module a second time.
+  await page.evaluate(`import(${JSON.stringify(`${slideInfoUrl}&t=1`)})`)
   save('Unformatted')
   await setTimeout(20) // A formatter writes the file again right away.
   save('New')
