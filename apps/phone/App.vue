@@ -1,6 +1,6 @@
 <!-- The participant's phone page, which shows the current question or the participant's node in a demo. -->
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import {
   activityEntry,
   demoAssignmentEntry,
@@ -11,7 +11,7 @@ import {
 } from '../../stage/protocol/messages.ts'
 import { directionOf } from '../../shared/text-direction.ts'
 import type { EntryName } from '../../stage/protocol/messages.ts'
-import { isServerDown } from '../../ui/room/connect-to-stage.ts'
+import { isServerDown, reconnectCount } from '../../ui/room/connect-to-stage.ts'
 import { room } from '../../ui/room/room-state.ts'
 import Ballot from './Ballot.vue'
 import CurrentActivity from './CurrentActivity.vue'
@@ -21,9 +21,7 @@ import OwnName from './OwnName.vue'
 import OwnNode from './OwnNode.vue'
 import Questions from './Questions.vue'
 import { strings } from './strings.ts'
-import { useParticipant } from '../../ui/room/use-participant.ts'
-
-const { me, problem, say } = useParticipant()
+import { contactServer, me } from '../../ui/room/use-participant.ts'
 
 /** Returns an entry only if it belongs to the current slide. */
 function entryForCurrentSlide<T extends { readonly slide: number }>(entry: EntryName<T>): T | undefined {
@@ -49,7 +47,14 @@ const announcement = computed(() => {
   const node = cast.value && me.value?.node
   return node ? strings.youAre(node.number) : ''
 })
-watch([() => question.value?.id, () => cast.value?.version, asked], () => say({}), { immediate: true })
+
+/** Why this browser can't join the session, such as that it's full. */
+const refusal = ref<string>()
+async function refresh(): Promise<void> {
+  const reply = await contactServer({})
+  refusal.value = reply.outcome === 'refused' ? reply.reason : undefined
+}
+watch([() => question.value?.id, () => cast.value?.version, asked, reconnectCount], refresh, { immediate: true })
 </script>
 
 <template>
@@ -58,14 +63,14 @@ watch([() => question.value?.id, () => cast.value?.version, asked], () => say({}
     <b>{{ strings.title }}</b>
     <span v-if="me && asked > 0">{{ strings.score(me.right, asked) }}</span>
   </header>
+  <p v-if="isServerDown" class="note is-outage" role="alert">{{ strings.reconnecting }}</p>
+  <p v-else-if="refusal && !me" class="note" role="alert">{{ refusal }}</p>
   <main>
-    <p v-if="isServerDown" class="problem" role="alert">{{ strings.reconnecting }}</p>
-    <p v-else-if="problem" class="problem" role="alert">{{ problem }}</p>
     <Outcome v-if="outcome" :question="outcome"
       ><small :dir="directionOf(outcome.title || outcome.text)">{{ outcome.title || outcome.text }}</small></Outcome
     >
     <Ballot v-if="question" :key="question.id" :question="question" />
-    <OwnNode v-else-if="cast && me?.node" :node="me.node" :slide="cast.slide" :size="cast.size" />
+    <OwnNode v-else-if="cast && me?.node" :node="me.node" :demo="cast" />
     <CurrentActivity v-else-if="activity" :activity="activity" />
     <p v-else class="waiting">{{ strings.waiting }}</p>
   </main>
@@ -108,11 +113,10 @@ main {
 .prediction-outcome small {
   color: var(--soft);
 }
-.problem {
-  padding: 10px 16px;
-  border: 2px solid var(--tone-bad);
-  border-radius: var(--radius);
-  background: var(--panel);
+.is-outage {
+  position: sticky;
+  z-index: 1;
+  top: 8px;
 }
 footer {
   display: grid;

@@ -2,32 +2,24 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { directionOf } from '../../shared/text-direction.ts'
-import { countdownEntry, votesEntry, type Question } from '../../stage/protocol/messages.ts'
-import { room } from '../../ui/room/room-state.ts'
+import type { Question } from '../../stage/protocol/messages.ts'
+import { votes } from '../../ui/votes/votes.ts'
 import Outcome from './Outcome.vue'
 import { strings } from './strings.ts'
-import { useParticipant } from '../../ui/room/use-participant.ts'
+import TapNote from './TapNote.vue'
+import { me, useTaps } from '../../ui/room/use-participant.ts'
 import { arrangeOptions, correctAnswerOf, optionsOf, orderOf } from '../../stage/protocol/question-kinds.ts'
 
 const props = defineProps<{ question: Question }>()
-const { me, say } = useParticipant()
 
 const myVote = computed(() => me.value?.votes[props.question.id])
 const typed = ref('')
 const right = computed(() => correctAnswerOf(props.question))
 const unit = computed(() => (props.question.kind === 'number' ? props.question.unit : undefined))
 const hasOutcome = computed(() => props.question.kind === 'number' && right.value !== undefined)
-const left = computed(() => {
-  const countdown = room.get(countdownEntry)
-  return countdown?.question === props.question.id ? countdown.left : undefined
-})
+const left = computed(() => votes.secondsLeft(props.question.id))
 const isOpen = computed(() => right.value === undefined && left.value !== 0)
-/** The vote counts for a multiple-choice question, once the presenter reveals them. */
-const counts = computed(() =>
-  props.question.kind === 'choice'
-    ? (room.get(votesEntry(props.question.id)) as readonly number[] | undefined)
-    : undefined,
-)
+const counts = computed(() => votes.total(props.question.id, choices.value.length))
 const choices = computed(() => arrangeOptions(optionsOf(props.question), orderOf(props.question)))
 const direction = computed(() => {
   const { title, text } = props.question
@@ -43,7 +35,11 @@ const feedback = computed(() => {
     : strings.wrong(letterOf(Number(myVote.value)), letterOf(right.value))
 })
 
-const vote = (option: number | string): Promise<void> => say({ vote: { question: props.question.id, option } })
+const { status, send } = useTaps<number>(() => [myVote.value, isOpen.value, typed.value])
+
+function vote(option: number | string): void {
+  void send({ vote: { question: props.question.id, option } }, typeof option === 'number' ? option : undefined)
+}
 </script>
 
 <template>
@@ -64,21 +60,23 @@ const vote = (option: number | string): Promise<void> => say({ vote: { question:
       />
       <button :disabled="!isOpen || typed.trim() === ''">{{ strings.answer }}</button>
     </form>
-    <button
-      v-for="{ option, index, letter } of choices"
-      :key="index"
-      type="button"
-      :dir="direction"
-      :disabled="!isOpen"
-      :aria-pressed="myVote === index"
-      :style="{ '--share': counts ? counts[index]! / Math.max(1, ...counts) : 0 }"
-      @click="vote(index)"
-    >
-      <span class="letter" aria-hidden="true">{{ letter }}</span>
-      <span><span :dir="directionOf(option)" :class="{ unseen: option === letter }">{{ option }}</span></span>
-      <span v-if="counts">{{ counts[index] }}</span>
-      <b v-if="index === right">✓ {{ strings.isRight }}</b>
-    </button>
+    <TapNote :status="status" />
+    <template v-for="{ option, index, letter } of choices" :key="index">
+      <button
+        type="button"
+        :dir="direction"
+        :disabled="!isOpen"
+        :aria-pressed="myVote === index"
+        :style="{ '--share': (counts[index] ?? 0) / Math.max(1, ...counts) }"
+        @click="vote(index)"
+      >
+        <span class="letter" aria-hidden="true">{{ letter }}</span>
+        <span><span :dir="directionOf(option)" :class="{ unseen: option === letter }">{{ option }}</span></span>
+        <span v-if="counts.length > 0" class="count">{{ counts[index] }}</span>
+        <b v-if="index === right">✓ {{ strings.isRight }}</b>
+      </button>
+      <TapNote :status="status" :control="index" />
+    </template>
     <p v-if="question.kind !== 'choice' && myVote !== undefined && !hasOutcome">
       {{ strings.sent(`${myVote} ${unit ?? ''}`.trim()) }}
     </p>
@@ -157,7 +155,7 @@ b {
   width: 100%;
   padding-inline-start: 56px;
 }
-p {
+p:not(.note) {
   margin: 0 0 20px;
   overflow-wrap: anywhere;
 }

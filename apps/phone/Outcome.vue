@@ -1,14 +1,13 @@
 <!-- Tells a participant how their prediction turned out, once the demo has answered it. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { votesEntry, type Question } from '../../stage/protocol/messages.ts'
-import { room } from '../../ui/room/room-state.ts'
-import { useParticipant } from '../../ui/room/use-participant.ts'
+import type { Question } from '../../stage/protocol/messages.ts'
+import { me } from '../../ui/room/use-participant.ts'
+import { votes } from '../../ui/votes/votes.ts'
 import { strings } from './strings.ts'
 import { correctAnswerOf, formatAnswer } from '../../stage/protocol/question-kinds.ts'
 
 const { question } = defineProps<{ question: Question }>()
-const { me } = useParticipant()
 
 const own = computed(() => me.value?.votes[question.id])
 const isRight = computed(() => own.value !== undefined && Number(own.value) === correctAnswerOf(question))
@@ -21,9 +20,9 @@ const verdict = computed(() => {
 /** Ranks an estimate by its distance from the result. */
 const rank = computed(() => {
   if (question.kind !== 'number') return ''
-  const all = room.get(votesEntry(question.id))
+  const all = votes.answers(question.id)
   const { result } = question
-  if (result === undefined || own.value === undefined || all === undefined || all.length < 2) return ''
+  if (result === undefined || own.value === undefined || all.length < 2) return ''
   const error = (answer: number | string): number => Number(Math.abs(Number(answer) - result).toPrecision(12))
   return strings.outcome.rank(1 + all.filter((answer) => error(answer) < error(own.value!)).length, all.length)
 })

@@ -2,9 +2,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { strings } from './strings.ts'
-import { useParticipant } from '../../ui/room/use-participant.ts'
+import TapNote from './TapNote.vue'
+import { me, useTaps } from '../../ui/room/use-participant.ts'
 
-const { me, say } = useParticipant()
 const name = ref('')
 const row = ref('')
 // Watch these two fields only, so that neither joining nor an unrelated update overwrites what the participant is typing.
@@ -17,10 +17,11 @@ watch(
   { immediate: true },
 )
 const isSaved = computed(() => name.value === (me.value?.name ?? '') && Number(row.value) === (me.value?.row ?? 0))
+const { status, send } = useTaps(() => [name.value, row.value, isSaved.value])
 </script>
 
 <template>
-  <form @submit.prevent="say({ name, row: Number(row) })">
+  <form @submit.prevent="send({ name, row: Number(row) })">
     <label for="name">{{ strings.name }}</label>
     <input id="name" v-model="name" dir="auto" maxlength="24" autocomplete="nickname" enterkeyhint="done" />
     <input
@@ -33,6 +34,7 @@ const isSaved = computed(() => name.value === (me.value?.name ?? '') && Number(r
     />
     <button :disabled="isSaved">{{ strings.keep }}</button>
   </form>
+  <TapNote :status="status" />
 </template>
 
 <style scoped>

@@ -1,21 +1,32 @@
 <!-- Shows the participant's node in the current demo: its state, the sender that changed it, and its recipients. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { demoEntry, forgeAction, invitedEntry, seatsEntry, type Participant } from '../../stage/protocol/messages.ts'
+import {
+  demoEntry,
+  forgeAction,
+  invitedEntry,
+  seatsEntry,
+  type DemoAssignment,
+  type Participant,
+} from '../../stage/protocol/messages.ts'
 import { nodeForParticipant } from '../../stage/protocol/node-for-participant.ts'
-import { markerOf } from '../../ui/room/phone-marker.ts'
+import { fitsMarkers, markerOf } from '../../ui/room/phone-marker.ts'
 import { room } from '../../ui/room/room-state.ts'
 import { strings } from './strings.ts'
-import { useParticipant } from '../../ui/room/use-participant.ts'
+import TapNote from './TapNote.vue'
+import { me, useTaps } from '../../ui/room/use-participant.ts'
 
-const props = defineProps<{ node: NonNullable<Participant['node']>; slide: number; size: number }>()
-const { me, say } = useParticipant()
+const props = defineProps<{ node: NonNullable<Participant['node']>; demo: DemoAssignment }>()
 
 const marker = computed(() => markerOf(me.value!.number))
-const canAct = computed(() => room.get(invitedEntry) === props.slide || Object.hasOwn(props.node.acts, forgeAction))
+const canAct = computed(
+  () => room.get(invitedEntry) === props.demo.slide || Object.hasOwn(props.node.acts, forgeAction),
+)
+const hasTag = computed(() => props.demo.showsTags && fitsMarkers(room.get(seatsEntry) ?? [], props.demo.size))
+const { status, send } = useTaps(() => [canAct.value, props.demo.version])
 
 const currentEvent = computed(() => {
-  const demo = room.get(demoEntry(props.slide))
+  const demo = room.get(demoEntry(props.demo.slide))
   return props.node.moments.findLast(({ time }) => time <= (demo?.playhead ?? 0))
 })
 const acts = computed(() =>
@@ -28,7 +39,7 @@ const acts = computed(() =>
 function nameOf(node: number): string {
   const seats = room.get(seatsEntry) ?? []
   const names = seats.flatMap(({ name }, i) =>
-    name !== '' && nodeForParticipant(i + 1, props.size) === node ? [name] : [],
+    name !== '' && nodeForParticipant(i + 1, props.demo.size) === node ? [name] : [],
   )
   return names.length > 0 ? names.join(', ') : strings.node(node)
 }
@@ -37,16 +48,17 @@ function nameOf(node: number): string {
 <template>
   <section :class="`node ${currentEvent?.tone ?? 'idle'}`">
     <p>{{ strings.youAre(node.number) }}</p>
-    <p v-if="canAct">{{ strings.findMarker }} <b class="marker">{{ marker }}</b></p>
+    <p v-if="canAct && hasTag">{{ strings.findMarker }} <b class="marker">{{ marker }}</b></p>
     <h1 aria-live="polite">{{ currentEvent?.label ?? '' }}</h1>
     <p v-if="currentEvent?.from !== undefined">{{ strings.from(nameOf(currentEvent.from)) }}</p>
     <p v-if="currentEvent && currentEvent.to.length > 0">{{ strings.sendingTo(currentEvent.to.map(nameOf)) }}</p>
-    <p v-if="!canAct" class="watching">{{ strings.notInvited }}</p>
+    <p v-if="!canAct" class="watching">{{ demo.showsTags ? strings.notInvited : strings.watchOnly }}</p>
     <div v-else>
-      <button v-for="[action, label] in acts" :key="action" type="button" @click="say({ act: action })">
+      <button v-for="[action, label] in acts" :key="action" type="button" @click="send({ act: action })">
         {{ label }}
       </button>
     </div>
+    <TapNote :status="status" />
   </section>
 </template>
 
@@ -106,7 +118,8 @@ p {
   color: var(--ink);
   font-size: 28px;
 }
-.watching {
+.watching,
+.note {
   margin-top: 28px;
 }
 div {

@@ -1,16 +1,30 @@
 <!-- Lets a participant ask questions and upvote other people's. -->
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { directionOf, isolate } from '../../shared/text-direction.ts'
 import { audienceQuestionsEntry, type AudienceQuestion } from '../../stage/protocol/messages.ts'
 import { room } from '../../ui/room/room-state.ts'
 import { strings } from './strings.ts'
-import { useParticipant } from '../../ui/room/use-participant.ts'
+import TapNote from './TapNote.vue'
+import { contactServer, me, useTaps } from '../../ui/room/use-participant.ts'
 
-const { me, say, problem } = useParticipant()
 const text = ref('')
-const questions = computed(() => room.get(audienceQuestionsEntry) ?? [])
+const listed = computed(() => room.get(audienceQuestionsEntry) ?? [])
+const isListed = (id: number): boolean => listed.value.some((question) => question.id === id)
+const questions = computed(() => [...listed.value, ...(me.value?.unlisted ?? []).filter(({ id }) => !isListed(id))])
 const isOwn = (id: number): boolean => me.value?.asks.includes(id) ?? false
+
+// A question leaves the list if the presenter removes it, or if others outvote it. Only the server knows which.
+watch(listed, (_, before) => {
+  if (before.some(({ id }) => isOwn(id) && !isListed(id))) void contactServer()
+})
+
+const ownQuestions = computed(() => questions.value.filter(({ id }) => isOwn(id)))
+const { status, send } = useTaps<number>(() => [
+  text.value,
+  me.value?.wants,
+  ownQuestions.value.map(({ isAnswered }) => isAnswered),
+])
 
 /** An answered question has no action, so screen readers read its content, including the answer. */
 function labelOf({ id, text: question, isAnswered }: AudienceQuestion): string | undefined {
@@ -20,16 +34,15 @@ function labelOf({ id, text: question, isAnswered }: AudienceQuestion): string |
 
 async function ask(): Promise<void> {
   const question = text.value
-  await say({ ask: question })
+  const isAccepted = await send({ ask: question })
   // Keep the input's text if the question was rejected, or if the participant has already started typing the next
   // question.
-  if (problem.value === undefined && text.value === question) text.value = ''
+  if (isAccepted && text.value === question) text.value = ''
 }
 
 /** The list reorders as votes arrive, so a tap can hit the wrong question. Returning the text makes that recoverable. */
 async function takeBack(question: AudienceQuestion): Promise<void> {
-  await say({ takeBack: question.id })
-  if (problem.value === undefined) text.value ||= question.text
+  if (await send({ takeBack: question.id }, question.id)) text.value ||= question.text
 }
 </script>
 
@@ -47,22 +60,24 @@ async function takeBack(question: AudienceQuestion): Promise<void> {
       />
       <button :disabled="text.trim() === ''">{{ strings.send }}</button>
     </form>
-    <button
-      v-for="question of questions"
-      :key="question.id"
-      type="button"
-      class="question"
-      :disabled="question.isAnswered"
-      :aria-pressed="me?.wants.includes(question.id) ?? false"
-      :aria-label="labelOf(question)"
-      @click="isOwn(question.id) ? takeBack(question) : say({ want: question.id })"
-    >
-      <b>{{ isOwn(question.id) && !question.isAnswered ? '×' : '▲' }} {{ question.wanted }}</b>
-      <span :dir="directionOf(question.text)">{{ question.text }}</span>
-      <small v-if="question.isAnswered"
-        >{{ strings.answered }}{{ question.answer ? `: ${isolate(question.answer)}` : '' }}</small
+    <TapNote :status="status" />
+    <template v-for="question of questions" :key="question.id">
+      <button
+        type="button"
+        class="question"
+        :disabled="question.isAnswered"
+        :aria-pressed="me?.wants.includes(question.id) ?? false"
+        :aria-label="labelOf(question)"
+        @click="isOwn(question.id) ? takeBack(question) : send({ want: question.id }, question.id)"
       >
-    </button>
+        <b>{{ isOwn(question.id) && !question.isAnswered ? '×' : '▲' }} {{ question.wanted }}</b>
+        <span :dir="directionOf(question.text)">{{ question.text }}</span>
+        <small v-if="question.isAnswered"
+          >{{ strings.answered }}{{ question.answer ? `: ${isolate(question.answer)}` : '' }}</small
+        >
+      </button>
+      <TapNote :status="status" :control="question.id" />
+    </template>
   </details>
 </template>
 

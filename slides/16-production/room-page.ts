@@ -75,11 +75,10 @@ export function lateBlocks({ panels, stepMs, durationMs }: Telemetry, untilMs = 
 }
 
 /**
- * Returns the state after a number of votes. The earliest option wins a tie, so the slides also work without any votes.
- *
- * @param tally returns the votes for each option of a question
+ * Returns the state after a number of votes. A ballot without a winner goes to its first option, so the slides also work
+ * without any votes.
  */
-export function afterVotes(count: number, tally: (id: string, options: number) => readonly number[]) {
+export function afterVotes(count: number, winnerOf: (id: string, options: number) => number | undefined) {
   const chosen: Choice[] = []
   const ballotOf = (round: number) => {
     const choices = rounds[round]!.choices.filter((choice) => !chosen.includes(choice))
@@ -88,8 +87,7 @@ export function afterVotes(count: number, tally: (id: string, options: number) =
   }
   for (let round = 0; round < count; round++) {
     const { id, choices } = ballotOf(round)
-    const votes = tally(id, choices.length)
-    chosen.push(choices[votes.indexOf(Math.max(...votes))]!)
+    chosen.push(choices[winnerOf(id, choices.length) ?? 0]!)
   }
   const opened = chosen.flatMap(({ graph }) => graph ?? [])
   const { label = '', finding = '' } = chosen.at(-1) ?? {}

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { Ballots } from './ballots.ts'
+import { runCountdown } from './countdown.ts'
 import { contain } from '../../shared/contain.ts'
 import {
   answersEntry,
@@ -64,6 +65,7 @@ export class Audience {
     const schedulePublish = (): void => this.#schedulePublish()
     this.#phones = new Phones(room, store, schedulePublish)
     this.#ballots = new Ballots(room, store, schedulePublish)
+    runCountdown(room)
     this.#nodes = new PhoneNodes(room)
     this.#questions = new Questions(room, store)
     for (const name of [removedEntry, shownQuestionEntry, answersEntry, markQuestionEntry])
@@ -124,7 +126,7 @@ export class Audience {
       row: phone.row,
       votes: this.#ballots.of(phone),
       right: this.#ballots.correctCount(phone),
-      ...this.#questions.idsOf(phone),
+      ...this.#questions.of(phone),
       ...(node && { node }),
     }
   }

@@ -14,9 +14,9 @@ import {
   type Participant,
   type Question,
   type ParticipantInput,
-  type Votes,
 } from '../protocol/messages.ts'
 import type { SessionSummary } from '../protocol/summary.ts'
+import type { Votes } from '../protocol/votes.ts'
 import type { Phone } from './phones.ts'
 import type { Room } from '../session/room.ts'
 import { isRemoved, sanitizeLine, RejectedRequestError } from '../http/parse-request.ts'

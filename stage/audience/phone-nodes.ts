@@ -29,7 +29,12 @@ export class PhoneNodes {
   constructor(room: Room) {
     this.#room = room
     room.watch(phoneDemoEntry, (demo) => {
-      const assignment = demo && { slide: demo.slide, size: demo.size, version: ++this.#version }
+      const assignment = demo && {
+        slide: demo.slide,
+        size: demo.size,
+        showsTags: demo.showsTags,
+        version: ++this.#version,
+      }
       room.publishEntry(demoAssignmentEntry, assignment satisfies DemoAssignment | null)
     })
   }

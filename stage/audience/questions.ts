@@ -4,6 +4,7 @@ import {
   markQuestionEntry,
   shownQuestionEntry,
   type AudienceQuestion,
+  type Participant,
 } from '../protocol/messages.ts'
 import type { SessionSummary } from '../protocol/summary.ts'
 import type { Phone } from './phones.ts'
@@ -56,7 +57,9 @@ export class Questions {
   ask({ number }: Phone, text: string): void {
     const line = sanitizeLine(this.#room, text, maxQuestionChars)
     const authored = this.#askedBy(number)
-    if (line === '' || authored.some((question) => question.text === line)) return
+    if (line === '') throw new RejectedRequestError('Type a question.')
+    if (authored.some((question) => question.text === line))
+      throw new RejectedRequestError("You've already asked this question.")
     if (authored.filter(({ isAnswered }) => !isAnswered).length >= maxOpen)
       throw new RejectedRequestError(`You already have ${maxOpen} unanswered questions. Withdraw one to ask another.`)
     // Never reuse a withdrawn question's ID, because that question may still be on the projector or have a written
@@ -81,32 +84,47 @@ export class Questions {
     this.#set({ ...question, wantedBy: [author!, ...voters] })
   }
 
-  /** Returns the IDs of the questions that a participant asked and upvoted. */
-  idsOf({ number }: Phone): { readonly asks: readonly number[]; readonly wants: readonly number[] } {
-    const wants = [...this.#questions.values()].filter(({ wantedBy }) => wantedBy.includes(number))
-    return { asks: this.#askedBy(number).map(({ id }) => id), wants: wants.map(({ id }) => id) }
+  /** Returns what a participant asked and upvoted. They can withdraw only a question that their phone lists. */
+  of({ number }: Phone): Pick<Participant, 'asks' | 'wants' | 'unlisted'> {
+    const asks = this.#askedBy(number).map(({ id }) => id)
+    const wants = this.#remaining().filter(({ wantedBy }) => wantedBy.includes(number))
+    const unlisted = this.#ranked()
+      .slice(maxListed)
+      .filter(({ id, isAnswered }) => asks.includes(id) && !isAnswered)
+    return { asks, wants: wants.map(({ id }) => id), ...(unlisted.length > 0 && { unlisted }) }
   }
 
   /** Returns the questions that a participant asked or upvoted, with the presenter's written answers. */
   wantedBy({ number }: Phone): SessionSummary['questions'] {
     const answers = this.#answers()
-    return [...this.#questions.values()]
-      .filter(({ wantedBy, text }) => wantedBy.includes(number) && !isRemoved(this.#room, text))
+    return this.#remaining()
+      .filter(({ wantedBy }) => wantedBy.includes(number))
       .map(({ id, text, isAnswered }) => ({ text, answer: answers[id] ?? '', isAnswered }))
   }
 
-  /** Publishes the list, with unanswered questions first and then in order of upvotes. */
+  /** Publishes the list, and closes the projector's question if it's no longer on the list. */
   publish(): void {
+    const listed = this.#ranked().slice(0, maxListed)
+    this.#room.publishEntry(audienceQuestionsEntry, listed)
+    const shown = this.#room.get(shownQuestionEntry)
+    if (shown !== undefined && !listed.some(({ id }) => id === shown)) this.#room.changeEntry(shownQuestionEntry, null)
+  }
+
+  /** Returns the questions that the presenter hasn't removed. */
+  #remaining(): readonly StoredQuestion[] {
+    return [...this.#questions.values()].filter(({ text }) => !isRemoved(this.#room, text))
+  }
+
+  /** Puts the unanswered questions first, and then sorts by upvotes. */
+  #ranked(): readonly AudienceQuestion[] {
     const answers = this.#answers()
-    const listed = [...this.#questions.values()]
-      .filter(({ text }) => !isRemoved(this.#room, text))
+    return this.#remaining()
       .map(({ wantedBy, ...question }): AudienceQuestion => ({
         ...question,
         wanted: wantedBy.length,
         ...(answers[question.id] ? { answer: answers[question.id]! } : {}),
       }))
       .sort((a, b) => Number(a.isAnswered) - Number(b.isAnswered) || b.wanted - a.wanted || a.id - b.id)
-    this.#room.publishEntry(audienceQuestionsEntry, listed.slice(0, maxListed))
   }
 
   #answers(): { readonly [id: string]: string } {
@@ -119,7 +137,7 @@ export class Questions {
   }
 
   #askedBy(phone: number): readonly StoredQuestion[] {
-    return [...this.#questions.values()].filter(({ wantedBy }) => wantedBy[0] === phone)
+    return this.#remaining().filter(({ wantedBy }) => wantedBy[0] === phone)
   }
 
   #set(question: StoredQuestion): void {

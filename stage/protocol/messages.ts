@@ -4,6 +4,7 @@ import type { FailingTask, HelpRequest } from './lab-board.ts'
 import type { Question } from './question-kinds.ts'
 import type { BoardView, StageState } from './shared-views.ts'
 import type { DemoLinks } from './summary.ts'
+import type { Countdown, Hands, Votes } from './votes.ts'
 
 export type { EntryName, Question }
 
@@ -69,6 +70,10 @@ export const blackoutEntry: EntryName<boolean> = 'black'
 export const presenterViewEntry: EntryName<number> = '.presenter view'
 /** True while the presenter shows captions on every screen. */
 export const captionsEntry: EntryName<boolean> = 'captions'
+/** True while the projector is in dark mode. */
+export const darkModeEntry: EntryName<boolean> = '.dark mode'
+/** Increases when the presenter retries a failed run, which prompts every window to retry its own. */
+export const retriesEntry: EntryName<number> = 'retries'
 /** True while the presenter's drawn network covers the slide. */
 export const drawingShownEntry: EntryName<boolean> = 'drawing shown'
 /** Set by the server. The value changes whenever the lab's code does. */
@@ -106,7 +111,7 @@ export const chapterEntry = (module: string): EntryName<string> => `.chapter ${m
 export const demoLinksEntry = (title: string): EntryName<DemoLinks> => `.links ${title}`
 /** The number of responses to a question. Set by the server. */
 export const answeredEntry = (question: string): EntryName<number> => `answered ${question}`
-/** A question's {@link Votes}, published once the presenter reveals them. */
+/** The phones' {@link Votes}, published once the presenter reveals them. They leave out the raised hands. */
 export const votesEntry = (question: string): EntryName<Votes> => `votes ${question}`
 /** A question's live {@link Votes}, visible only to the presenter. */
 export const privateVotesEntry = (question: string): EntryName<Votes> => `.votes ${question}`
@@ -129,6 +134,8 @@ export const demoAssignmentEntry: EntryName<DemoAssignment> = 'cast'
 
 /** The number of the slide whose demo the audience is invited to change. Without an invitation, phones only watch. */
 export const invitedEntry: EntryName<number> = 'invited'
+/** The participant who can forge messages in a slide's demo. */
+export const attackerEntry: EntryName<{ readonly slide: number; readonly phone: number }> = 'attacker'
 /** The start of the presenter's schedule, in milliseconds since the epoch. */
 export const scheduleStartEntry: EntryName<number> = '.schedule start'
 
@@ -161,7 +168,7 @@ export const arenaFileEntry = (lab: string): EntryName<number> => `arena file ${
 export const isPresenterOnly = (name: string): boolean => name.startsWith('.')
 /** Ephemeral entries are deleted when the window that set them disconnects. */
 export const isEphemeral = (name: string): boolean =>
-  ['cursor', countdownEntry, presenterViewEntry, captionsEntry].includes(name) || name.startsWith('.stor')
+  ['cursor', presenterViewEntry, captionsEntry, darkModeEntry].includes(name) || name.startsWith('.stor')
 /** The {@link PhoneDemo} in which each phone is assigned a node. */
 export const phoneDemoEntry: EntryName<PhoneDemo> = '.stories'
 /** One node's timeline, as a list of {@link NodeEvent}s. */
@@ -170,24 +177,6 @@ export const nodeTimelineEntry = (node: number): EntryName<readonly NodeEvent[]>
 export const nodeActionsEntry: EntryName<readonly NodeAction[]> = '.acts'
 /** The exact text of every name and question that the presenter has removed. Matching text is hidden everywhere. */
 export const removedEntry: EntryName<readonly string[]> = '.removed'
-
-/** The raised hands for a prediction. */
-export interface Hands {
-  /** The number of raised hands for each option. */
-  readonly counts: readonly number[]
-  /** True once the presenter has revealed the outcome. */
-  readonly isRevealed: boolean
-}
-
-/** The vote count for each option, or every response to a free-form question. */
-export type Votes = readonly number[] | readonly string[]
-
-/** The time left to vote. A presenter window updates it once per second so that all screens show the same time. */
-export interface Countdown {
-  readonly question: string
-  /** The remaining time in seconds. Voting closes at 0. */
-  readonly left: number
-}
 
 /** Participation statistics for the session. */
 export interface Turnout {
@@ -221,6 +210,8 @@ export interface DemoAssignment {
   readonly slide: number
   /** The number of nodes in the run. */
   readonly size: number
+  /** True if the demo can show the participants' tags. Otherwise, the presenter can't invite them. */
+  readonly showsTags?: boolean | undefined
   /** A version number that changes with every run of the demo. */
   readonly version: number
 }
@@ -271,6 +262,8 @@ export interface Participant {
   readonly row: number
   /** The IDs of the questions that this participant asked. */
   readonly asks: readonly number[]
+  /** This participant's unanswered questions that are too far down for {@link audienceQuestionsEntry}. */
+  readonly unlisted?: readonly AudienceQuestion[]
   /** The IDs of the questions that this participant asked or upvoted. */
   readonly wants: readonly number[]
   /** This participant's node in the current demo. */

@@ -21,7 +21,7 @@ interface NumberKind {
   readonly kind: 'number'
   /** The unit of the answers, such as `peers`. */
   readonly unit?: string | undefined
-  /** The simulation's answer. It's set when the presenter reveals it, which closes voting. */
+  /** The correct number. It's set when the presenter reveals it, which closes voting. */
   readonly result?: number | undefined
 }
 

@@ -140,6 +140,11 @@ export class Room {
     if (JSON.stringify(value) !== JSON.stringify(this.get(name) ?? null)) this.#set([name, value])
   }
 
+  /** Changes an entry on the presenter's behalf. Unlike {@link publishEntry}, this leaves it for windows to change. */
+  changeEntry<Value>(name: EntryName<Value>, value: NoInfer<Value> | null): void {
+    this.#set([name, value])
+  }
+
   /** Moves a value that a window has set to another name, if there is one. */
   renameEntry<Value>(from: EntryName<Value>, to: EntryName<Value>): void {
     const value = this.get(from)

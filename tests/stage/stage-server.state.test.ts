@@ -1,16 +1,19 @@
 /** Tests session logic without a server: reconnecting, hitting limits, and moving between questions. */
 import type { IncomingMessage } from 'node:http'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import {
   nodeActionsEntry,
   audienceQuestionsEntry,
+  countdownEntry,
   invitedEntry,
+  removedEntry,
   slidePositionEntry,
   seatsEntry,
   shownQuestionEntry,
   phoneDemoEntry,
   type NodeAction,
 } from '../../stage/protocol/messages.ts'
+import { runCountdown } from '../../stage/audience/countdown.ts'
 import { PhoneNodes } from '../../stage/audience/phone-nodes.ts'
 import { maxPhones, Phones, type Phone } from '../../stage/audience/phones.ts'
 import { Questions } from '../../stage/audience/questions.ts'
@@ -34,6 +37,19 @@ test('watchers of a state key or key prefix are notified of changes and deletion
   room.publishEntry('results b', null)
   expect(room.get('results a')).toBe(3)
   expect(room.get('results b')).toBeUndefined()
+})
+
+test('the server resumes a saved countdown, replaces it with a new one, and stops at 0', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const room = new Room(() => true)
+  const after = (seconds: number) => (vi.advanceTimersByTime(seconds * 1000), room.get(countdownEntry))
+  room.changeEntry(countdownEntry, { question: 'one', left: 5 })
+  runCountdown(room)
+  expect(after(2)).toEqual({ question: 'one', left: 3 })
+  room.changeEntry(countdownEntry, { question: 'two', left: 9 })
+  expect(after(2)).toEqual({ question: 'two', left: 7 })
+  expect(after(60)).toEqual({ question: 'two', left: 0 })
 })
 
 describe('phones', () => {
@@ -120,6 +136,31 @@ describe('questions', () => {
     questions.publish()
     const listed = room.get(audienceQuestionsEntry) as readonly { readonly id: number }[]
     expect(listed.map(({ id }) => id)).toEqual([60, ...Array.from({ length: 49 }, (_, i) => i + 1)])
+    // Their author still has to see the others, or they couldn't withdraw one.
+    expect(questions.of({ ...ann, number: 20 }).unlisted.map(({ text }) => text)).toEqual(['a 20', 'b 20'])
+  })
+
+  test("removed questions don't count toward their author's limit, because the phone no longer lists them", () => {
+    const room = new Room(() => true)
+    const questions = new Questions(room, new Store())
+    for (const text of ['a', 'b', 'c']) questions.ask(ann, text)
+    room.changeEntry(removedEntry, ['a', 'c'])
+    questions.ask(ann, 'd')
+    expect(questions.of(ann)).toEqual({ asks: [2, 4], wants: [2, 4] })
+  })
+
+  test.each([
+    ['withdrawn', (questions) => questions.takeBack(ann, 1), undefined],
+    ['removed', (_, room) => room.changeEntry(removedEntry, ['a']), undefined],
+    ['left alone', (questions) => questions.takeBack(ann, 2), 1],
+  ])('the projector shows a question only while it exists (%s)', (_, act, shown) => {
+    const room = new Room(() => true)
+    const questions = new Questions(room, new Store())
+    for (const text of ['a', 'b']) questions.ask(ann, text)
+    room.changeEntry(shownQuestionEntry, 1)
+    act(questions, room)
+    questions.publish()
+    expect(room.get(shownQuestionEntry)).toBe(shown)
   })
 
   test('a new question never reuses the ID of a withdrawn question, even after a restart', () => {
@@ -129,7 +170,7 @@ describe('questions', () => {
     questions.takeBack(ann, 1)
     const after = new Questions(new Room(() => true), store)
     after.ask(bo, 'b')
-    expect(after.idsOf(bo).asks).toEqual([2])
+    expect(after.of(bo).asks).toEqual([2])
   })
 })
 

@@ -8,6 +8,7 @@ export const strings = {
     code: 'QR code for these slides',
     install: 'Install Peerlab',
   },
+  taps: { pending: 'Sending…', lost: 'Your tap wasn’t sent. Try again.' },
   room: {
     phones: (phones: number) =>
       phones === 1 ? '1 phone has joined as a node' : `${phones} phones have joined as nodes`,

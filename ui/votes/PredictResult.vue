@@ -29,12 +29,10 @@ watch(
   { immediate: true },
 )
 
-const estimates = computed(
-  () => (asked.value.kind === 'number' ? (votes.shown(asked.value.id) ?? []) : []) as readonly string[],
-)
+const estimates = computed(() => (asked.value.kind === 'number' ? votes.answers(asked.value.id) : []))
 const options = computed(() => {
   const { id, options: texts, order, answer } = props.prediction
-  return arrangeOptions(shownOptions(texts, votes.all(id, texts.length), answer), order).map(({ option }) => option)
+  return arrangeOptions(shownOptions(texts, votes.total(id, texts.length), answer), order).map(({ option }) => option)
 })
 const hasVotes = computed(() => estimates.value.length > 0 || options.value.some(({ hands }) => hands > 0))
 const heading = computed(() => (hasVotes.value ? strings.predict.resultsHeading : strings.predict.answerHeading))

@@ -50,8 +50,8 @@ watch(index, () => (selectedOption.value = undefined))
 const { canVote, own: ownVote, vote, problem } = useBallot(() => question.value.question)
 const options = computed(() => {
   const texts = question.value.options.map(({ text }) => text)
-  const hands = (votes.shown(question.value.question) ?? []) as readonly number[]
-  const shown = shownOptions(texts, hands, isRevealed.value ? correctIndex.value : undefined)
+  const total = votes.total(question.value.question, texts.length)
+  const shown = shownOptions(texts, total, isRevealed.value ? correctIndex.value : undefined)
   return arrangeOptions(shown, question.value.order)
 })
 const hasWinners = computed(() => (room.get(turnoutEntry)?.best.length ?? 0) > 0)
@@ -133,8 +133,7 @@ useKeys(
           </span>
         </button>
       </div>
-      <!-- Voting closes with the reveal, and the explanation needs the space. -->
-      <VoteInvitation v-if="!isPrinted && !isRevealed" />
+      <VoteInvitation v-if="!isPrinted" :question="question.question" :is-revealed="isRevealed" />
     </div>
     <!-- An inactive slide briefly renders its last answer, which screen readers shouldn't announce. -->
     <p class="quiz-because" :aria-live="isActive ? 'polite' : 'off'">{{ isRevealed ? question.because : '' }}</p>

@@ -4,7 +4,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { turnoutEntry } from '../../stage/protocol/messages.ts'
-import { countdown } from '../room/countdown.ts'
 import { room } from '../room/room-state.ts'
 import { strings } from './strings.ts'
 import { votes } from './votes.ts'
@@ -13,8 +12,8 @@ const { question } = defineProps<{ question: string; isReadOnly?: boolean }>()
 
 const turnout = computed(() => room.get(turnoutEntry)?.phones ?? 0)
 const answered = computed(() => votes.answered(question))
-const secondsLeft = computed(() => countdown.left(question))
-const isShown = computed(() => votes.shown(question) !== undefined)
+const secondsLeft = computed(() => votes.secondsLeft(question))
+const isShown = computed(() => votes.areShown(question))
 </script>
 
 <template>
@@ -22,7 +21,7 @@ const isShown = computed(() => votes.shown(question) !== undefined)
     <span>{{ strings.votes.answered(answered, Math.max(answered, turnout)) }}</span>
     <b v-if="secondsLeft !== undefined && !isShown" role="timer">{{ strings.votes.left(secondsLeft) }}</b>
     <template v-if="room.leads.value && !isReadOnly && !isShown">
-      <button v-if="secondsLeft === undefined" type="button" class="theme-button" @click="countdown.start(question)">
+      <button v-if="!secondsLeft" type="button" class="theme-button" @click="votes.startCountdown(question)">
         {{ strings.votes.countdown }}
       </button>
       <button type="button" class="theme-button" :disabled="answered === 0" @click="votes.show(question)">

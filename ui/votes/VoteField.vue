@@ -5,7 +5,7 @@ import { useBallot } from './use-ballot.ts'
 import { strings } from '../room/strings.ts'
 
 const { question } = defineProps<{ question: string; label: string }>()
-const { canVote, own, vote } = useBallot(() => question)
+const { canVote, own, vote, problem } = useBallot(() => question)
 const draft = ref('')
 </script>
 
@@ -13,7 +13,8 @@ const draft = ref('')
   <form v-if="canVote" class="vote-field" @submit.prevent="vote(draft)">
     <input v-model="draft" maxlength="60" dir="auto" :aria-label="label" />
     <button class="theme-button">{{ strings.polls.send }}</button>
-    <span v-if="own !== undefined">{{ strings.polls.sent(own) }}</span>
+    <span v-if="problem" role="alert">{{ problem }}</span>
+    <span v-else-if="own !== undefined">{{ strings.polls.sent(own) }}</span>
   </form>
 </template>
 
@@ -34,7 +35,7 @@ input {
   color: var(--ink);
   font: inherit;
 }
-span {
+span:not([role]) {
   overflow: hidden;
   text-overflow: ellipsis;
   white-space: nowrap;

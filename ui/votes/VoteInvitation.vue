@@ -1,11 +1,16 @@
-<!-- The QR code beside a vote. Renders nothing if the session isn't shared. -->
+<!-- The QR code beside a vote. Renders nothing if the session isn't shared, or once voting has closed. -->
 <script setup lang="ts">
 import { strings } from './strings.ts'
 import RoomAddress from '../room/RoomAddress.vue'
+import { votes } from './votes.ts'
+
+defineProps<{ question: string; isRevealed?: boolean }>()
 </script>
 
 <template>
-  <RoomAddress class="vote-invitation">{{ strings.predict.phones }}</RoomAddress>
+  <RoomAddress v-if="!isRevealed && votes.secondsLeft(question) !== 0" class="vote-invitation">{{
+    strings.predict.phones
+  }}</RoomAddress>
 </template>
 
 <style scoped>

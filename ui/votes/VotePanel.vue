@@ -1,7 +1,6 @@
 <!--
-  Puts a question to a vote. Participants vote by phone, and the presenter view takes a hand count for everyone else.
-  All bars have the same color until the reveal, so that they don't hint at the answer. The default slot holds presenter
-  buttons, and `setup` holds a picture.
+  Puts a question to a vote. All bars have the same color until the reveal, so that they don't hint at the answer.
+  The default slot holds presenter buttons, and `setup` holds a picture.
 -->
 <script setup lang="ts">
 import { computed } from 'vue'
@@ -45,23 +44,17 @@ const direction = computed(() => directionOf([asked.text || title, ...options.va
 const hands = computed(() => votes.of(asked.id, options.value.length))
 const published = computed(() => (hands.value.isRevealed ? asked : withCorrectAnswer(asked, undefined)))
 const showsAnswer = computed(() => hands.value.isRevealed || (printsAnswer && renderContext.value === 'print'))
-/** Without the phones' votes, the raised hands would look like the result, and sway the people who are still voting. */
-const hasHiddenVotes = computed(() => votes.answered(asked.id) > 0 && votes.shown(asked.id) === undefined)
 const choices = computed(() =>
   shownOptions(
     options.value,
-    hasHiddenVotes.value ? [] : votes.all(asked.id, options.value.length),
+    votes.total(asked.id, options.value.length),
     showsAnswer.value ? correctAnswerOf(asked) : undefined,
   ),
 )
-const estimates = computed(() => (votes.shown(asked.id) ?? []) as readonly string[])
+const estimates = computed(() => votes.answers(asked.id))
 
 const { canVote, own: ownVote, vote, problem } = useBallot(() => asked.id)
 usePublishedQuestion(published)
-
-function onHandCountInput(option: number, event: Event): void {
-  votes.setHands(asked.id, options.value.length, option, Number((event.target as HTMLInputElement).value))
-}
 </script>
 
 <template>
@@ -111,27 +104,14 @@ function onHandCountInput(option: number, event: Event): void {
             :option="option"
             :is-muted="hands.isRevealed && !option.isRight"
           />
-          <input
-            v-if="renderContext === 'presenter'"
-            class="predict-hands"
-            type="number"
-            inputmode="numeric"
-            min="0"
-            max="999"
-            :placeholder="strings.predict.hands"
-            :value="hands.counts[index] || ''"
-            :aria-label="strings.predict.votesFor(option.text)"
-            @input="onHandCountInput(index, $event)"
-            @keydown.enter="($event.target as HTMLElement).blur()"
-          />
         </div>
       </div>
-      <VoteInvitation v-if="renderContext !== 'print'" />
+      <VoteInvitation v-if="renderContext !== 'print'" :question="asked.id" :is-revealed="hands.isRevealed" />
     </div>
     <div v-if="renderContext !== 'print' && !isSelfPaced" class="predict-foot">
       <VoteField v-if="asked.kind === 'number' && !hands.isRevealed" :question="asked.id" :label="asked.text" />
       <span v-if="problem" role="alert">{{ problem }}</span>
-      <span v-else-if="canVote && asked.kind === 'choice'">{{ strings.predict.choose }}</span>
+      <span v-else-if="canVote && asked.kind === 'choice' && !hands.isRevealed">{{ strings.predict.choose }}</span>
       <VoteControls v-if="!hands.isRevealed" :question="asked.id" :is-read-only="!hasControls">
         <span v-if="!canVote && asked.kind === 'choice'">{{
           isShared ? strings.predict.legend : strings.predict.raiseHand
@@ -202,17 +182,13 @@ function onHandCountInput(option: number, event: Event): void {
 
 .predict-option {
   display: grid;
-  grid-template-columns: 52px minmax(0, 1fr) auto;
+  grid-template-columns: 52px minmax(0, 1fr);
   gap: 3px 20px;
   align-items: center;
 }
 
-.predict-letter,
-.predict-hands {
-  grid-row: 1 / span 2;
-}
-
 .predict-letter {
+  grid-row: 1 / span 2;
   width: 52px;
   height: 52px;
   border: 3px solid var(--ink);
@@ -245,30 +221,6 @@ button.predict-letter[aria-pressed='true'] {
 
 .predict-track {
   grid-area: 2 / 2;
-}
-
-.predict-hands {
-  grid-column: 3;
-  width: 108px;
-  padding: 6px 12px;
-  border: 2px solid var(--idle);
-  border-radius: 10px;
-  background: var(--panel);
-  color: var(--ink);
-  font-family: var(--font-mono);
-  font-size: 30px;
-  line-height: 1.4;
-  text-align: right;
-  appearance: textfield;
-}
-
-.predict-hands::-webkit-inner-spin-button {
-  appearance: none;
-}
-
-.predict-hands::placeholder {
-  font-size: 24px;
-  color: var(--soft);
 }
 
 .predict-mark {

@@ -22,7 +22,7 @@ export const strings = {
   },
   predict: {
     votesFor: (option: string) => `Number of raised hands for: ${option}`,
-    hands: 'hands',
+    hands: 'Raised hands',
     reveal: 'Show what happened',
     hide: 'Hide the result',
     happened: 'actual result',

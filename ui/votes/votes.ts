@@ -1,21 +1,13 @@
 /** Combines phone votes, which the server counts, with the counts of raised hands that the presenter enters. */
-import {
-  answeredEntry,
-  handsEntry,
-  privateVotesEntry,
-  resultsEntry,
-  votesEntry,
-  type Hands,
-  type Votes,
-} from '../../stage/protocol/messages.ts'
+import { answeredEntry, countdownEntry, handsEntry, resultsEntry, votesEntry } from '../../stage/protocol/messages.ts'
+import { totalVotes, type Hands } from '../../stage/protocol/votes.ts'
 import { room } from '../room/room-state.ts'
 
-export type { Hands }
-
-const maxHandCount = 999
+export const maxHandCount = 999
+const countdownSeconds = 20
 
 export const votes = {
-  /** Returns a prediction's hand counts, which default to zero. */
+  /** Returns a question's hand counts, which default to zero. */
   of(id: string, options: number): Hands {
     const hands = room.get(handsEntry(id))
     // The number of options can change while an author is editing the deck.
@@ -23,22 +15,35 @@ export const votes = {
     return { counts: Array.from({ length: options }, () => 0), isRevealed: false }
   },
 
-  /** Returns the total votes for each option. Phone votes are included only after the presenter shows them. */
-  all(id: string, options: number): readonly number[] {
-    const phones = votes.shown(id) as readonly number[] | undefined
-    return votes.of(id, options).counts.map((hands, option) => hands + (phones?.[option] ?? 0))
+  /**
+   * Returns the votes for each option, or an empty list while there are none to show. Without the phones' hidden votes,
+   * the raised hands would look like the result, and sway the people who are still voting.
+   */
+  total(id: string, options: number): readonly number[] {
+    const hands = votes.of(id, options).counts
+    const phones = room.get(votesEntry(id)) as readonly number[] | undefined
+    if (phones !== undefined) return totalVotes(phones, hands)
+    return votes.answered(id) === 0 && hands.some((count) => count > 0) ? hands : []
   },
 
-  /** Returns the phone votes, or undefined until the presenter shows them. */
-  shown: (id: string): Votes | undefined => room.get(votesEntry(id)),
+  /** Returns the answers to a question that has no options, or an empty list until the presenter shows them. */
+  answers: (id: string): readonly string[] => (room.get(votesEntry(id)) ?? []) as readonly string[],
 
-  /** Returns the live phone votes, which only the presenter receives. */
-  presenterOnly: (id: string): Votes | undefined => room.get(privateVotesEntry(id)),
+  /** Whether the presenter has shown the phones' votes. */
+  areShown: (id: string): boolean => room.get(votesEntry(id)) !== undefined,
 
   /** Returns the number of phones that have responded. */
   answered: (id: string): number => room.get(answeredEntry(id)) ?? 0,
 
   show: (id: string): void => room.say(resultsEntry(id), true),
+
+  startCountdown: (id: string): void => room.say(countdownEntry, { question: id, left: countdownSeconds }),
+
+  /** Returns undefined if this question has no countdown. Voting closes at 0. */
+  secondsLeft(id: string): number | undefined {
+    const countdown = room.get(countdownEntry)
+    return countdown?.question === id ? countdown.left : undefined
+  },
 
   /** `hands` is raw user input, so it's rounded and clamped to the range 0 to 999. */
   setHands(id: string, options: number, option: number, hands: number): void {

@@ -81,7 +81,7 @@ function voteSection(vote: Vote): Markup {
   const rows = tally(vote)
   const maxVotes = Math.max(1, ...rows.map(({ votes }) => votes))
   const total = rows.reduce((sum, { votes }) => sum + votes, 0)
-  const rightLabel = vote.kind === 'number' ? '✓ simulation' : '✓ correct'
+  const rightLabel = vote.kind === 'number' ? '✓ result' : '✓ correct'
   return html`<h3>${isolate(vote.title || vote.text)}</h3>
     ${vote.title === '' || vote.text === '' ? null : html`<p>${isolate(vote.text)}</p>`}
     <p class="soft">${formatCount(total, 'votes')}. ${describeNumbers(vote)}</p>
@@ -106,7 +106,7 @@ function describeNumbers(vote: Vote): string {
   if (vote.kind !== 'number') return ''
   const { answers, result, unit } = vote
   const { median = 0 } = histogram(answers.map(({ answer }) => Number(answer)))
-  const outcome = result === undefined ? '' : ` The simulation's result was ${numberText(result, unit)}.`
+  const outcome = result === undefined ? '' : ` The result was ${numberText(result, unit)}.`
   return `The median was ${numberText(median, unit)}.${outcome}`
 }
 

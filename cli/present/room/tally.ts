@@ -1,5 +1,6 @@
 import { countWords } from '../../../shared/count-words.ts'
 import { histogram } from '../../../shared/histogram.ts'
+import { totalVotes } from '../../../stage/protocol/votes.ts'
 import { arrangeOptions, correctAnswerOf, formatAnswer } from '../../../stage/protocol/question-kinds.ts'
 import { csvRows } from '../../shared/csv-cells.ts'
 import type { SessionRecord, Vote } from './read-session.ts'
@@ -9,7 +10,7 @@ export interface Tally {
   /** Includes the raised hands. */
   readonly votes: number
   readonly hands: number
-  /** True for the correct option, or for the range that contains the simulation's result. */
+  /** True for the correct option, or for the range that contains the result. */
   readonly isRight: boolean
 }
 
@@ -28,9 +29,11 @@ export function tally(vote: Vote): readonly Tally[] {
       isRight: i === Math.floor(markAt),
     }))
   }
+  const phones = vote.options.map((_, option) => answers.filter(({ answer }) => answer === option).length)
+  const totals = totalVotes(phones, hands)
   return arrangeOptions(vote.options, vote.order).map(({ option, index: i, letter }) => ({
     answer: option === letter ? option : `${letter}  ${option}`,
-    votes: answers.filter(({ answer }) => answer === i).length + (hands[i] ?? 0),
+    votes: totals[i]!,
     hands: hands[i] ?? 0,
     isRight: i === vote.right,
   }))

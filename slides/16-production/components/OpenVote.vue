@@ -28,14 +28,14 @@ useSlideSteps({
   defersVote: () => isActive.value && ['slide', 'presenter'].includes($renderContext.value),
 })
 
-const isOpen = computed(() => room.get(addressEntry) !== undefined && votes.shown(asked.value.id) === undefined)
+const isOpen = computed(() => room.get(addressEntry) !== undefined && !votes.areShown(asked.value.id))
 const answered = computed(() => votes.answered(asked.value.id))
 const phones = computed(() => Math.max(answered.value, room.get(turnoutEntry)?.phones ?? 0))
 </script>
 
 <template>
   <div v-if="isOpen && $renderContext !== 'print'" class="open-vote">
-    <VoteInvitation />
+    <VoteInvitation :question="asked.id" />
     <span v-if="phones > 0">{{ strings.votes.answered(answered, phones) }}</span>
   </div>
 </template>

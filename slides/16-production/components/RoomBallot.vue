@@ -3,31 +3,26 @@
 import { computed } from 'vue'
 import { letterOf } from '../../../stage/protocol/question-kinds.ts'
 import RoomAddress from '../../../ui/room/RoomAddress.vue'
+import { room } from '../../../ui/room/room-state.ts'
 import { strings } from '../../../ui/votes/strings.ts'
 import { useBallot } from '../../../ui/votes/use-ballot.ts'
 import { usePublishedQuestion } from '../../../ui/votes/use-published-question.ts'
 import { votes } from '../../../ui/votes/votes.ts'
+import { decisionEntry, winnerOf } from './ballot-winner.ts'
 
 const { id, text, options } = defineProps<{ id: string; text: string; options: readonly string[] }>()
 
 usePublishedQuestion(computed(() => ({ kind: 'choice' as const, id, text, options })))
 const { canVote, own, vote, problem } = useBallot(() => id)
-const counts = computed(() => votes.all(id, options.length))
-const most = computed(() => Math.max(...counts.value))
-const winner = computed(() => (most.value > 0 ? counts.value.indexOf(most.value) : undefined))
-/** The presenter's click decides the winner, but it isn't a vote, so the tally covers only the phones. */
-const tally = computed(() => votes.shown(id) as readonly number[] | undefined)
+const winner = computed(() => winnerOf(id, options.length))
+const tally = computed(() => votes.total(id, options.length))
 const votesText = (count: number): string => (count === 1 ? '1 vote' : `${count} votes`)
 
 function choose(option: number, event: MouseEvent): void {
   // A focused button would keep the arrow keys from changing slides.
   if (event.detail > 0) (event.currentTarget as HTMLElement).blur()
-  if (canVote.value) {
-    vote(option)
-    return
-  }
-  const missing = most.value + 1 - counts.value[option]!
-  votes.setHands(id, options.length, option, votes.of(id, options.length).counts[option]! + missing)
+  if (canVote.value) void vote(option)
+  else room.say(decisionEntry(id), option)
 }
 </script>
 
@@ -41,14 +36,14 @@ function choose(option: number, event: MouseEvent): void {
       :class="{ 'is-chosen': (winner ?? own) === i }"
     >
       <b>{{ letterOf(i) }}</b> <span>{{ option }}</span>
-      <div v-if="tally" class="tally">
+      <div v-if="tally.length > 0" class="tally">
         <span class="track"><i :style="{ width: `${(100 * tally[i]!) / Math.max(1, ...tally)}%` }" /></span>
         <span>{{ votesText(tally[i]!) }}</span>
       </div>
       <button type="button" :aria-label="option" :aria-pressed="(winner ?? own) === i" @click="choose(i, $event)" />
     </div>
     <span v-if="problem" role="alert">{{ problem }}</span>
-    <RoomAddress v-else-if="!tally">
+    <RoomAddress v-else-if="tally.length === 0">
       <span>{{ votes.answered(id) > 0 ? `${votesText(votes.answered(id))} so far` : strings.predict.phones }}</span>
     </RoomAddress>
   </div>

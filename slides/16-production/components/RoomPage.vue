@@ -3,8 +3,8 @@
 import type { Bar } from '@peerlab/ui/charts'
 import { BarChart } from '@peerlab/ui/components'
 import { computed } from 'vue'
-import { votes } from '../../../ui/votes/votes.ts'
 import { afterVotes, bestCommands, cause, lateBlocks, replay } from '../room-page.ts'
+import { winnerOf } from './ballot-winner.ts'
 import IncidentPicture from './IncidentPicture.vue'
 import IncidentStage from './IncidentStage.vue'
 import RoomBallot from './RoomBallot.vue'
@@ -15,7 +15,7 @@ const { after, showsDebrief } = defineProps<{
   showsDebrief?: boolean
 }>()
 
-const state = computed(() => afterVotes(after, (id, options) => votes.all(id, options)))
+const state = computed(() => afterVotes(after, winnerOf))
 const beat = computed(() => (showsDebrief ? cause : state.value.beat))
 const telemetry = computed(() => replay(state.value.commands))
 const untilMs = computed(() => state.value.ballot?.now ?? telemetry.value.durationMs)

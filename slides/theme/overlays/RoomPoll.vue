@@ -21,13 +21,15 @@ import WordCloud from '../../../ui/votes/WordCloud.vue'
 import { correctAnswerOf, optionsOf } from '../../../stage/protocol/question-kinds.ts'
 
 const poll = computed(polls.open)
-const { canVote, own: ownVote, vote, problem } = useBallot(() => poll.value?.id ?? '')
+const id = computed(() => poll.value?.id ?? '')
+const { canVote, own: ownVote, vote, problem } = useBallot(() => id.value)
 
-const results = computed(() => (poll.value === undefined ? undefined : votes.shown(poll.value.id)))
-const options = computed(() =>
-  shownOptions(poll.value ? optionsOf(poll.value) : [], (results.value ?? []) as readonly number[]),
-)
-const answers = computed(() => (results.value ?? []) as readonly string[])
+const options = computed(() => {
+  const texts = poll.value ? optionsOf(poll.value) : []
+  return shownOptions(texts, votes.total(id.value, texts.length))
+})
+const answers = computed(() => votes.answers(id.value))
+const isResolved = computed(() => poll.value !== undefined && correctAnswerOf(poll.value) !== undefined)
 /** A long question gets a smaller font, so that two lines are enough and the chart keeps its size. */
 const isLong = computed(() => (poll.value?.text.length ?? 0) > 45)
 const chartSize = computed(() => ({ width: 906, height: isLong.value ? 470 : 500 }))
@@ -62,25 +64,21 @@ function remove({ spellings }: WordCount): void {
       </ol>
       <div v-else class="answers">
         <VoteTurnout
-          v-if="answers.length === 0 && correctAnswerOf(poll) === undefined"
+          v-if="answers.length === 0 && !isResolved"
           :question="poll.id"
           :hint="poll.kind === 'text' ? strings.votes.typeWord : strings.votes.typeNumber(poll.unit)"
         />
         <WordCloud v-else-if="poll.kind === 'text'" :answers="answers" v-bind="chartSize" @select="remove" />
         <VoteHistogram v-else :answers="answers" :result="poll.result" :unit="poll.unit" v-bind="chartSize" />
       </div>
-      <VoteInvitation />
+      <VoteInvitation :question="id" :is-revealed="isResolved" />
     </div>
     <footer>
-      <VoteField
-        v-if="poll.kind !== 'choice' && correctAnswerOf(poll) === undefined"
-        :question="poll.id"
-        :label="poll.text"
-      />
+      <VoteField v-if="poll.kind !== 'choice' && !isResolved" :question="poll.id" :label="poll.text" />
       <span v-if="problem" role="alert">{{ problem }}</span>
       <VoteControls :question="poll.id" />
       <template v-if="room.leads.value">
-        <PollResult v-if="poll.kind === 'number' && results" />
+        <PollResult v-if="poll.kind === 'number' && votes.areShown(id)" />
         <button type="button" class="theme-button end" @click="polls.end()">{{ strings.polls.end }}</button>
       </template>
     </footer>

@@ -7,6 +7,7 @@ import { nextStep, previousStep, questionOn } from '../../../ui/room/clicker.ts'
 import { currentDemo as demo } from '../../../ui/demo/presented/use-presented-demo.ts'
 import DemoButtons from '../../../ui/demo/presented/DemoButtons.vue'
 import VolunteerSelect from '../../../ui/demo/presented/VolunteerSelect.vue'
+import RaisedHands from './RaisedHands.vue'
 import { strings } from '../strings.ts'
 import { correctAnswerOf } from '../../../stage/protocol/question-kinds.ts'
 
@@ -20,6 +21,7 @@ const played = computed(() => (demo.value ? demo.value.player.readout.value / (d
 
 <template>
   <nav class="step-controls">
+    <RaisedHands v-if="question" :question="question" />
     <div class="slide-actions">
       <VoteControls v-if="question && correctAnswerOf(question) === undefined" :question="question.id" />
       <template v-else-if="demo">

@@ -62,12 +62,12 @@ test('the phone page shows the score, and how a prediction turned out on the sli
   )
 })
 
-test('shows a server error until the next request succeeds', async () => {
-  const { server, page } = await open()
-  await server.tell(questionEntry, question)
+test('shows a server error until the phone has joined', async () => {
+  const server = await joinAsParticipant()
+  const page = mount((await import('../../../apps/phone/App.vue')).default)
   await server.reject('The session is full')
   expect(page.get('[role=alert]').text()).toBe('The session is full')
-  await page.get('main form').trigger('submit')
+  await server.tell(turnoutEntry, { phones: 3, asked: 1, best: [] })
   await server.accept()
   expect(page.text()).not.toContain('The session is full')
 })

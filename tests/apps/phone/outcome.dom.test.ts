@@ -10,10 +10,10 @@ test.each([
   ['0', 4],
 ])('an estimate of %s for a result of 10 ranks %i', async (own, rank) => {
   const { accept, tell } = await joinAsParticipant()
-  const { useParticipant } = await import('../../../ui/room/use-participant.ts')
+  const { contactServer } = await import('../../../ui/room/use-participant.ts')
   const { default: Outcome } = await import('../../../apps/phone/Outcome.vue')
   const page = mount(Outcome, { props: { question: { id: 'q', kind: 'number', result: 10 } } })
-  void useParticipant().look()
+  void contactServer()
   await accept({ votes: { q: own } })
   await tell(votesEntry('q'), ['0', '12', '10', '8'])
   expect(page.text()).toContain(`${rank === 1 ? 'closest' : rank} of 4`)

@@ -14,12 +14,14 @@ const moments = [
   { time: 20, label: 'down', tone: 'dead', to: [] },
 ]
 
-async function open(acts: object) {
+async function open(acts: object, showsTags = true) {
   const session = await joinRoom(false)
   const say = vi.fn()
-  mockModules({ '/ui/room/use-participant.ts': { useParticipant: () => ({ me: ref({ number: 3 }), say }) } })
+  mockModules({
+    '/ui/room/use-participant.ts': { me: ref({ number: 3 }), useTaps: () => ({ status: ref(), send: say }) },
+  })
   const page = mount((await import('../../../apps/phone/OwnNode.vue')).default, {
-    props: { node: { number: 5, moments, acts }, slide: 4, size: 9 },
+    props: { node: { number: 5, moments, acts }, demo: { slide: 4, size: 9, showsTags } },
   })
   return { ...session, page, say }
 }
@@ -41,4 +43,14 @@ test("follows the playhead, names the node's peers, and offers the actions that 
 
 test('the chosen attacker needs no invitation', async () => {
   expect(textsOf((await open({ [forgeAction]: 'Forge' })).page, 'button')).toEqual(['Forge'])
+})
+
+test.each([
+  [true, 36, ['C']],
+  [true, 37, []],
+  [false, 3, []],
+])('names a tag only if the slide has it (tags: %s, phones: %i)', async (showsTags, phones, markers) => {
+  const { page, tell } = await open({ [forgeAction]: 'Forge' }, showsTags)
+  await tell(seatsEntry, Array(phones).fill({ name: '', isHere: true }))
+  expect(textsOf(page, '.marker')).toEqual(markers)
 })

@@ -2,7 +2,7 @@ import { mount } from '@vue/test-utils'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import RoomBallot from '../../../slides/16-production/components/RoomBallot.vue'
 import RoomPage from '../../../slides/16-production/components/RoomPage.vue'
-import { addressEntry, votesEntry } from '../../../stage/protocol/messages.ts'
+import { addressEntry, handsEntry, votesEntry } from '../../../stage/protocol/messages.ts'
 import { room } from '../../../ui/room/room-state.ts'
 
 function ballotWith(entries: Record<string, unknown>) {
@@ -19,7 +19,12 @@ test('an open ballot shows how to join a shared session', () => {
   expect(ballotWith({ [addressEntry]: 'http://talk.example/' }).text()).toContain('talk.example')
 })
 
-test('a ballot labels its tallies as votes', () => {
-  const tallies = ballotWith({ [votesEntry('next')]: [1, 3] }).findAll('.tally')
-  expect(tallies.map((tally) => tally.text())).toEqual(['1 vote', '3 votes'])
+test("a ballot counts phones and raised hands, and the presenter's decision overrules them without being a vote", () => {
+  const entries = { [votesEntry('next')]: [1, 0], [handsEntry('next')]: { counts: [0, 3] } }
+  expect(ballotWith(entries).get('.is-chosen').text()).toBe('B Wait3 votes')
+  expect(
+    ballotWith({ ...entries, 'decision next': 0 })
+      .get('.is-chosen')
+      .text(),
+  ).toBe('A Ban peer-021 vote')
 })

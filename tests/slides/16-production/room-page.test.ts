@@ -10,8 +10,7 @@ import {
   seed,
 } from '../../../slides/16-production/room-page.ts'
 
-const votingFor = (option: number) => (_: string, length: number) =>
-  Array.from({ length }, (_each, i) => Number(i === option))
+const votingFor = (option: number) => () => option
 
 test("the audience's outage has the cause, the alert, and the graphs that the slides name", () => {
   const run = new Run({ scenario: 'on-call', seed, parameters: { workshop: true } })

@@ -35,9 +35,9 @@ test.each(validEntries)(
   },
 )
 
-test('all session state is persisted except the cursor, the countdown, the phone demo, and the node timelines', () => {
+test('all session state is persisted except the cursor, the phone demo, and the node timelines', () => {
   const names = ['cursor', demoEntry(3), nodeActionsEntry, ...validEntries.map(([name]) => name)]
-  expect(names.filter(isEphemeral)).toEqual(['cursor', countdownEntry, phoneDemoEntry, nodeTimelineEntry(7)])
+  expect(names.filter(isEphemeral)).toEqual(['cursor', phoneDemoEntry, nodeTimelineEntry(7)])
 })
 
 test("an unrecognized state key can hold any value, as long as the key's length and the value's size are within the limits", () => {

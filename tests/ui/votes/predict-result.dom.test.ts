@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { mount } from '@vue/test-utils'
 import { ref } from 'vue'
 import { strings } from '../../../slides/theme/strings.ts'
-import { answeredEntry, outcomeEntry, privateVotesEntry, votesEntry } from '../../../stage/protocol/messages.ts'
+import { answeredEntry, outcomeEntry, votesEntry } from '../../../stage/protocol/messages.ts'
 import { joinRoom } from '../support/room.ts'
 import { mockSlide } from '../support/host.ts'
 
@@ -50,9 +50,7 @@ test('the result slide resolves a prediction when it becomes active, but not bef
   expect(votes.answered('p')).toBe(0)
   expect(isShownAfterMount()).toBeUndefined()
   await tell(answeredEntry('p'), 1)
-  await tell(privateVotesEntry('p'), [0, 1, 0])
   isActive.value = false
-  expect(votes.presenterOnly('p')).toEqual([0, 1, 0])
   expect(isShownAfterMount()).toBeUndefined()
   isActive.value = true
   expect(isShownAfterMount()).toMatchObject({ id: 'p', right: 0, slide: 3 })

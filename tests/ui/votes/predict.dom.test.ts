@@ -28,9 +28,9 @@ async function open(reveal = false, renderContext = 'presenter', frontmatter = {
 }
 
 test('revealing and hiding the outcome preserves the counts of raised hands', async () => {
-  const { room } = await joinRoom()
+  const { room, tell } = await joinRoom()
   const page = await open()
-  await page.findAll('input')[1].setValue('12')
+  await tell(handsEntry('spread'), { counts: [0, 12], isRevealed: false })
   await click(page, strings.predict.reveal)
   expect(textOf(page)).toBe('How far? A half 0 0% B everyone actual result 12 100% Hide the result')
   expect(room.get(questionEntry)).toHaveProperty('right', 1)
@@ -63,8 +63,7 @@ test('the presenter can start a countdown, and can show the votes once there are
   await tell(turnoutEntry, { phones: 3, asked: 0, best: [] })
   expect(button(page, strings.votes.show).attributes()).toHaveProperty('disabled')
   await click(page, strings.votes.countdown)
-  await pass(5000)
-  expect(page.get('[role=timer]').text()).toBe(strings.votes.left(15))
+  expect(page.get('[role=timer]').text()).toBe(strings.votes.left(20))
   await tell(answeredEntry('spread'), 2)
   await click(page, strings.votes.show)
   expect(room.get(resultsEntry('spread'))).toBe(true)

@@ -86,7 +86,7 @@ test.each([
     const look = vi.fn()
     await joinRoom(isPresenter)
     mockModules({
-      '/ui/room/use-participant.ts': { useParticipant: () => ({ me, say, look }) },
+      '/ui/room/use-participant.ts': { me, contactServer: look, useTaps: () => ({ send: say }) },
       '/ui/room/served.ts': { isServed },
     })
     const { useBallot } = await import('../../../ui/votes/use-ballot.ts')

@@ -1,6 +1,6 @@
 /** Tests voting in one presenter window. tests/e2e/browser/stage.sampled.test.ts covers syncing between windows. */
-import { expect, test, vi } from 'vitest'
-import { countdownEntry, slidePositionEntry, questionEntry, votesEntry } from '../../../stage/protocol/messages.ts'
+import { expect, test } from 'vitest'
+import { slidePositionEntry, questionEntry, votesEntry } from '../../../stage/protocol/messages.ts'
 import { cases, fc } from '../../support/fast-check.ts'
 import { joinRoom } from '../support/room.ts'
 
@@ -10,7 +10,6 @@ async function open() {
   return {
     ...window,
     ...(await import('../../../ui/votes/votes.ts')),
-    ...(await import('../../../ui/room/countdown.ts')),
     ...(await import('../../../ui/room/polls.ts')),
   }
 }
@@ -43,37 +42,12 @@ test('the counts of raised hands are reset when the number of options changes', 
 test("phone votes are added to the counts of raised hands once the votes are shown, and revealing the answer doesn't change the totals", async () => {
   const { votes, room } = await open()
   votes.setHands('both', 2, 0, 3)
-  expect(votes.all('both', 2)).toEqual([3, 0])
+  expect(votes.total('both', 2)).toEqual([3, 0])
   room.say(votesEntry('both'), [1, 4])
   votes.setRevealed('both', 2, true)
-  expect(votes.all('both', 2)).toEqual([4, 4])
+  expect(votes.total('both', 2)).toEqual([4, 4])
   votes.setHands('both', 2, 1, 2)
   expect(votes.of('both', 2)).toEqual({ counts: [3, 2], isRevealed: true })
-})
-
-test('a countdown stops at 0, and starting a new countdown cancels the previous one', async () => {
-  const { countdown, takeSent } = await open()
-  const after = (seconds: number) => {
-    vi.advanceTimersByTime(seconds * 1000)
-    return ['one', 'two'].map(countdown.left)
-  }
-  expect(countdown.left('one')).toBeUndefined()
-  countdown.start('one', 5)
-  expect(after(2)).toEqual([3, undefined])
-  countdown.start('two', 5)
-  expect(after(2)).toEqual([undefined, 3])
-  expect(after(60)).toEqual([undefined, 0])
-  expect(vi.getTimerCount()).toBe(0)
-  // A window may overwrite another window's countdown only by starting a new countdown, never with a timer tick.
-  expect((await takeSent()).slice(0, 4).map(({ goesOn }) => goesOn)).toEqual([false, true, true, false])
-})
-
-test('a window stops its countdown when another window starts a countdown for a different question', async () => {
-  const { countdown, tell } = await open()
-  countdown.start('one')
-  await tell(countdownEntry, { question: 'two', left: 9 })
-  vi.advanceTimersByTime(3000)
-  expect(countdown.left('two')).toBe(9)
 })
 
 test('an ad hoc poll is open only on its own slide, until the presenter ends it', async () => {
