@@ -17,7 +17,7 @@ import { differsFrom } from './what-if.ts'
 import { describeLinkMismatch } from '../player/run-link.ts'
 import { clock, inUnit, strings } from '../player/strings.ts'
 import { fallbackKey } from '../player/fallback-key.ts'
-import { nodeNames } from '../views/network/node-names.ts'
+import { nodeTagsKey } from '../views/network/node-tags-key.ts'
 import { useLabBeats } from './presented/use-lab-beats.ts'
 import { usePhoneNodes } from './presented/use-phone-nodes.ts'
 import { usePresentedDemo } from './presented/use-presented-demo.ts'
@@ -102,9 +102,9 @@ if (isPrinted && story) {
 }
 const lab = computed(() => props.chosenBy ?? player.lab.value)
 const sync = props.standalone || (isPrinted && story) ? undefined : useDemoSync([player], player, isActive, story)
-const cast = sync && usePhoneNodes(player, isActive, sync.touch)
+const cast = sync && usePhoneNodes(player, isActive, sync.touch, story === undefined || props.chart === undefined)
 if (!props.standalone) useShownDemo([player], [], story)
-provide(nodeNames, cast?.names)
+provide(nodeTagsKey, cast?.tags)
 defineExpose({ player, touch: () => sync?.touch() })
 const { shown: volunteer, credit } = useVolunteers(() => lab.value)
 /** Beats name the author themselves, and the playground runs the presenter's file whether or not it's shared. */
@@ -127,7 +127,7 @@ if (sync !== undefined) {
     clock: player,
     touch: sync.touch,
     controls,
-    attacker: cast?.attacker,
+    cast,
     keepsParameters,
     beats: story,
   })

@@ -7,8 +7,9 @@ import { strings } from '../player/strings.ts'
 import { useEscape } from '../page/use-escape.ts'
 import { useLongPress } from '../page/use-long-press.ts'
 import type { Player } from '../player/use-player.ts'
+import { nodeTagsKey } from '../views/network/node-tags-key.ts'
 import { network } from '../views/view.ts'
-import { viewsKey } from '../views/views-key.ts'
+import { useViews } from './use-views.ts'
 
 const props = defineProps<{
   player: Player
@@ -20,13 +21,13 @@ const props = defineProps<{
 }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
-const viewsOf = inject(viewsKey, () => [])
-const views = computed(() => {
-  const { scenario, lab } = props.player.spec.value
-  return viewsOf(scenario)
-    ?.filter(({ id, isUnlisted }) => !isUnlisted || id === props.view)
-    .filter(({ isBuiltInOnly }) => !isBuiltInOnly || lab === undefined)
-})
+const allViews = useViews(
+  () => props.player.spec.value,
+  () => props.view,
+)
+const tags = inject(nodeTagsKey, undefined)
+/** An invited audience has to find its tags, whichever view the slide or this window has selected. */
+const views = computed(() => allViews.value?.filter(({ showsTags }) => showsTags || tags?.value === undefined))
 const selectedId = ref(props.view)
 /** A slide can switch views on a click step, which lets the presenter reveal hidden information. */
 watch(
@@ -54,7 +55,7 @@ const currentView = computed(
     <component
       :is="currentView.component"
       v-if="views"
-      v-bind="selectedId === view ? viewProps : {}"
+      v-bind="selectedId === view && (!tags || currentView.id === view) ? viewProps : {}"
       :player="player"
       :active="active"
       @why="(node: number, byKeyboard: boolean) => $emit('why', node, byKeyboard)"

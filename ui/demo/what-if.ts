@@ -3,6 +3,7 @@ import { findScenario, type RunSpec } from '@peerlab/engine'
 import { runKey } from '../../recording/beats.ts'
 import { parameterValue, type ResolvedControl } from '../../recording/controls.ts'
 import { describeStep, formatSetting } from '../../recording/demo-steps.ts'
+import type { NodeTags } from '../views/network/node-tags-key.ts'
 import { strings } from './beats/strings.ts'
 
 /** False once every control is back at the slide's value, even if the slide left that value to the default. */
@@ -12,7 +13,12 @@ export function differsFrom(scripted: RunSpec, run: RunSpec): boolean {
 }
 
 /** Describes the differences in the words of the slide's controls, such as "fanout: 3 instead of 2". */
-export function describeWhatIf(scripted: RunSpec, run: RunSpec, controls: readonly ResolvedControl[]): string {
+export function describeWhatIf(
+  scripted: RunSpec,
+  run: RunSpec,
+  controls: readonly ResolvedControl[],
+  tags?: NodeTags,
+): string {
   const names = changedParameters(scripted, run)
   const settings = names.map((name) => {
     const control = controls.find((each) => each.name === name)
@@ -25,7 +31,19 @@ export function describeWhatIf(scripted: RunSpec, run: RunSpec, controls: readon
   const known = new Set(scripted.actions?.map((action) => JSON.stringify(action)))
   const actions = run.actions?.filter((action) => !known.has(JSON.stringify(action)))
   const seed = run.seed === scripted.seed ? '' : strings.seed(run.seed)
-  return [...settings, describeStep(run.scenario, { actions }), seed].filter(Boolean).join(', ')
+  return [...settings, describeActions(run.scenario, actions, tags), seed].filter(Boolean).join(', ')
+}
+
+/** Describes the latest action, and names the nodes that it has been applied to. */
+function describeActions(scenario: string, actions: RunSpec['actions'] = [], tags: NodeTags): string {
+  const label = describeStep(scenario, { actions })
+  const action = actions.at(-1)?.input.action
+  const targets = actions.filter(({ input }) => input.action === action).map(({ input }) => input.with?.['node'])
+  const nodes = [...new Set(targets)].filter((node) => typeof node === 'number')
+  if (nodes.length === 0) return label
+  const subject = nodes.length === 1 ? strings.node(nodes[0]!, tags?.get(nodes[0]!)) : strings.nodes(nodes.length)
+  if (action === 'crash') return strings.crashed(subject)
+  return action === 'restart' ? strings.restarted(subject) : `${subject}: ${label}`
 }
 
 function changedParameters(scripted: RunSpec, run: RunSpec): string[] {

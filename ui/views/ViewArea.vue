@@ -29,6 +29,7 @@ const plan = computed(() => layout?.(size.value.width, size.value.height))
         <slot v-bind="size" :plan="plan as Plan" />
       </svg>
       <slot name="chart" />
+      <slot v-if="size.height > 0" name="overlay" v-bind="size" :plan="plan as Plan" />
     </div>
     <div v-if="$slots['actions'] && !isPlain" class="view-actions"><slot name="actions" /></div>
   </div>

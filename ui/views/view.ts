@@ -18,6 +18,8 @@ export interface View {
   readonly isUnlisted?: boolean
   /** True for a view that would misdescribe a student's code, and so is hidden in a run of a lab. */
   readonly isBuiltInOnly?: boolean
+  /** True for a view that tags the participants' nodes, as `DemoNetwork` does. Only such a view can invite them. */
+  readonly showsTags?: boolean
 }
 
 /** Maps each scenario to its views. The first is the default. */
@@ -25,7 +27,7 @@ export interface Views {
   readonly [scenario: string]: readonly View[]
 }
 
-export const network: View = { id: 'network', label: strings.views.network, component: DemoNetwork }
+export const network: View = { id: 'network', label: strings.views.network, component: DemoNetwork, showsTags: true }
 
 /**
  * The world map view, for scenarios whose `inspect` returns each node's region. The view is loaded lazily because it
@@ -35,4 +37,5 @@ export const world: View = {
   id: 'world',
   label: strings.views.world,
   component: defineAsyncComponent(() => import('./WorldMap.vue')),
+  showsTags: true,
 }

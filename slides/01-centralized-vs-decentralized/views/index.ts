@@ -7,7 +7,10 @@ import SearchLoad from './SearchLoad.vue'
 import { drawSearch } from './one-search.ts'
 
 export const views: Views = {
-  architectures: [{ id: 'load', label: 'load', component: SearchLoad }, sketchView('one-search', drawSearch)],
+  architectures: [
+    { id: 'load', label: 'load', component: SearchLoad, showsTags: true },
+    sketchView('one-search', drawSearch),
+  ],
   'file-distribution': [
     { id: 'swarm', label: 'time', component: FileSwarm },
     { id: 'pieces', label: 'pieces', component: PieceMachines },
@@ -15,7 +18,7 @@ export const views: Views = {
   ],
   overlay: [
     world,
-    { id: 'regions', label: 'regions', component: RegionIslands },
+    { id: 'regions', label: 'regions', component: RegionIslands, showsTags: true },
     network,
     { id: 'route', label: 'one route', component: OneRoute },
   ],

@@ -1,7 +1,7 @@
 <!-- Every connection of a run, with the bootnodes beside the mesh. Links that are new since the previous beat stand out. -->
 <script setup lang="ts">
 import { topologyFromEdges } from '@peerlab/engine'
-import { FigureCallout, FigureNode, ViewArea } from '@peerlab/ui/components'
+import { FigureCallout, FigureNode, NodeTags, ViewArea } from '@peerlab/ui/components'
 import { between, calloutTo, polyline, type Point } from '@peerlab/ui/figures'
 import { parameterOf, useBeatRuns, useStates, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
@@ -69,31 +69,42 @@ function layout(width: number, height: number) {
     ...calloutTo(kept.map(middleOf), { x: left, y: 0.16 * height, tone: 'good' as const, text: 'old links stay' }),
     ...calloutTo(added.map(middleOf), { x: left - 100, y: height - 8, tone: 'second' as const, text: 'new links' }),
   ]
-  return { radius, pointOf, pathOf, callouts: added.length > 0 ? callouts : [] }
+  const points = states.value.map((_, node) => pointOf(node))
+  const places = {
+    width,
+    height,
+    radius,
+    x: Float32Array.from(points, ({ x }) => x),
+    y: Float32Array.from(points, ({ y }) => y),
+  }
+  return { radius, places, pointOf, pathOf, callouts: added.length > 0 ? callouts : [] }
 }
 </script>
 
 <template>
-  <ViewArea v-slot="{ plan: { radius, pointOf, pathOf, callouts } }" :label :layout>
-    <path :d="pathOf(links.toBootnodes)" stroke="var(--tone-special)" :stroke-width="radius / 12" opacity="0.55" />
-    <path :d="pathOf(links.kept)" stroke="var(--tone-good)" :stroke-width="radius / 4" />
-    <path :d="pathOf(links.added)" stroke="var(--tone-second)" :stroke-width="radius / 6" stroke-dasharray="14 6" />
-    <g v-for="({ id, tone }, node) of states" :key="node" @click="$emit('why', node, false)">
-      <template v-if="node < bootnodeCount">
-        <circle :cx="bootnodeX" :cy="pointOf(node).y" :r="1.8 * radius" fill="var(--paper)" />
-        <FigureNode class="bootnode" v-bind="pointOf(node)" :r="1.5 * radius" :tone />
-        <g class="labels" text-anchor="middle" :transform="`translate(0 ${1.8 * radius})`">
-          <text class="halo-text" :class="{ 'fill-special': id !== 'down' }" v-bind="pointOf(node)" dy="1.2em"
-            >bootnode</text
-          >
-          <text v-if="id === 'down'" v-bind="pointOf(node)" dy="2.4em">is down</text>
-        </g>
-      </template>
-      <FigureNode v-else v-bind="pointOf(node)" :r="radius" :tone="tone === 'second' ? 'idle' : tone" />
-    </g>
-    <g class="labels">
-      <FigureCallout v-for="{ text, ...callout } of callouts" :key="text" v-bind="callout">{{ text }}</FigureCallout>
-    </g>
+  <ViewArea :label :layout>
+    <template #default="{ plan: { radius, pointOf, pathOf, callouts } }">
+      <path :d="pathOf(links.toBootnodes)" stroke="var(--tone-special)" :stroke-width="radius / 12" opacity="0.55" />
+      <path :d="pathOf(links.kept)" stroke="var(--tone-good)" :stroke-width="radius / 4" />
+      <path :d="pathOf(links.added)" stroke="var(--tone-second)" :stroke-width="radius / 6" stroke-dasharray="14 6" />
+      <g v-for="({ id, tone }, node) of states" :key="node" @click="$emit('why', node, false)">
+        <template v-if="node < bootnodeCount">
+          <circle :cx="bootnodeX" :cy="pointOf(node).y" :r="1.8 * radius" fill="var(--paper)" />
+          <FigureNode class="bootnode" v-bind="pointOf(node)" :r="1.5 * radius" :tone />
+          <g class="labels" text-anchor="middle" :transform="`translate(0 ${1.8 * radius})`">
+            <text class="halo-text" :class="{ 'fill-special': id !== 'down' }" v-bind="pointOf(node)" dy="1.2em"
+              >bootnode</text
+            >
+            <text v-if="id === 'down'" v-bind="pointOf(node)" dy="2.4em">is down</text>
+          </g>
+        </template>
+        <FigureNode v-else v-bind="pointOf(node)" :r="radius" :tone="tone === 'second' ? 'idle' : tone" />
+      </g>
+      <g class="labels">
+        <FigureCallout v-for="{ text, ...callout } of callouts" :key="text" v-bind="callout">{{ text }}</FigureCallout>
+      </g>
+    </template>
+    <template #overlay="{ plan }"><NodeTags :places="plan.places" /></template>
   </ViewArea>
 </template>
 

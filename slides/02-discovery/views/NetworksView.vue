@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
 import { spreadLabels } from '@peerlab/ui/charts'
+import { NodeTags } from '@peerlab/ui/components'
 import { colorOf, mark, useSize } from '@peerlab/ui/figures'
 import { parameterOf, useStates, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
@@ -20,6 +21,14 @@ const states = useStates(player)
 const bootnodeCount = computed(() => parameterOf(player, 'bootnodes'))
 const x = (node: number): number =>
   (width.value * (node - bootnodeCount.value + 0.5)) / (states.value.length - bootnodeCount.value)
+/** The bootnodes are the band at the top, so their tags go on its left end. */
+const places = computed(() => ({
+  ...size.value,
+  radius: 17,
+  x: Float32Array.from(states.value, (_, node) => (node < bootnodeCount.value ? 70 + 130 * node : 8 + x(node))),
+  y: Float32Array.from(states.value, (_, node) => (node < bootnodeCount.value ? 43 : rowY.value)),
+}))
+
 const networks = computed(() => networksAt(player.recording.value!, player.scenario.value, player.readout.value))
 
 /** The first crash of a bootnode so far. */
@@ -194,5 +203,6 @@ function bandOf(from: number, to: number, text: string, isUp: boolean) {
         </text>
       </g>
     </svg>
+    <NodeTags :places />
   </div>
 </template>

@@ -10,14 +10,14 @@ import { drawNode } from './one-node.ts'
 
 const beliefs: View = { id: 'beliefs', label: 'address books', component: BeliefView }
 const list: View = { id: 'list', label: 'bootnode', component: ListView }
-const parts: View = { id: 'parts', label: 'components', component: NetworksView }
+const parts: View = { id: 'parts', label: 'components', component: NetworksView, showsTags: true }
 const oneNode = sketchView('one-node', drawNode)
 
 export const views: Views = {
   bootstrap: [
     network,
     parts,
-    { id: 'tree', label: 'mesh', component: MeshView },
+    { id: 'tree', label: 'mesh', component: MeshView, showsTags: true },
     beliefs,
     list,
     { id: 'connections', label: 'connections', component: ConnectionsView },

@@ -11,7 +11,7 @@ import { drawForward } from './one-forward.ts'
 import { drawRepair } from './one-repair.ts'
 import { drawRound, drawRounds } from './rounds.ts'
 
-const rings: View = { id: 'hops', label: 'hops', component: RumorRings }
+const rings: View = { id: 'hops', label: 'hops', component: RumorRings, showsTags: true }
 const oneRepair = sketchView('one-repair', drawRepair)
 
 export const views: Views = {

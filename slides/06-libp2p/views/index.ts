@@ -28,7 +28,7 @@ export const views: Views = {
   kademlia: [
     { id: 'tree', label: 'ID tree', component: XorTree },
     { id: 'bits', label: 'bits', component: LookupBits, isUnlisted: true },
-    { ...world, component: defineAsyncComponent(() => import('./LookupMap.vue')) },
+    { ...world, component: defineAsyncComponent(() => import('./LookupMap.vue')), showsTags: false },
     network,
   ],
   multiaddr: [

@@ -14,6 +14,6 @@ export const views: Views = {
     network,
   ],
   guards: [{ id: 'caught', label: 'compromised clients', component: GuardsView, leastWidth: 640 }, network],
-  'small-keys': [{ id: 'routes', label: 'routes', component: RouteRing }, network],
+  'small-keys': [{ id: 'routes', label: 'routes', component: RouteRing, showsTags: true }, network],
   'secret-sum': [{ id: 'shares', label: 'shares', component: ShareTable, leastWidth: 640 }, network],
 }

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { useNav } from '@slidev/client'
 import { watch } from 'vue'
-import { invitedEntry } from '../../../stage/protocol/messages.ts'
+import { attackerEntry, invitedEntry } from '../../../stage/protocol/messages.ts'
 import { scheduleClock } from '../presenter/schedule-clock.ts'
 import { strings } from '../strings.ts'
 import { isServerDown } from '../../../ui/room/connect-to-stage.ts'
@@ -16,6 +16,7 @@ watch(currentSlideNo, (slide) => {
   scheduleClock.onSlide(slide, slides.value, workshop?.starts)
   // An invitation ends with its slide, so the next visit starts with the presenter in control.
   if ((room.get(invitedEntry) ?? slide) !== slide) room.say(invitedEntry, null)
+  if ((room.get(attackerEntry)?.slide ?? slide) !== slide) room.say(attackerEntry, null)
 })
 </script>
 

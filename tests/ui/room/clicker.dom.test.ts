@@ -64,7 +64,7 @@ async function openDemo({ hasFinding = false, isPresenter = true, renderContext 
   const clock = mountComposable(() => {
     const own = useClock(isActive)
     own.join({ end, firstMove: ref(0), isWorking: ref(false) })
-    usePresentedDemo({ players: [player], clock: own, touch: () => {}, attacker })
+    usePresentedDemo({ players: [player], clock: own, touch: () => {}, cast: { attacker, showsTags: ref(true) } })
     return own
   }).result
   return { ...slide, player, clock, end, attacker }

@@ -1,11 +1,12 @@
 <!-- Says what a beat changes while it plays, and what it found once it has ended. -->
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, inject } from 'vue'
 import { directionOf } from '../../../shared/text-direction.ts'
 import type { ResultColumn } from '../../../recording/beats.ts'
 import type { BeatValues } from '../../player/beat-runs.ts'
 import type { Player } from '../../player/use-player.ts'
 import type { ResolvedControl } from '../../../recording/controls.ts'
+import { nodeTagsKey } from '../../views/network/node-tags-key.ts'
 import { describeWhatIf } from '../what-if.ts'
 import { readValue, renderCaption } from './beat-text.ts'
 import { strings } from './strings.ts'
@@ -27,6 +28,8 @@ const {
   values: BeatValues | undefined
 }>()
 
+const tags = inject(nodeTagsKey, undefined)
+
 function read(name: string, beat = beats.index.value + 1): string {
   const runs = beats.outcomes.value.slice(0, beat)
   if (!runs.every((run) => run !== undefined)) return '…'
@@ -35,7 +38,7 @@ function read(name: string, beat = beats.index.value + 1): string {
 
 const caption = computed((): ReturnType<typeof renderCaption> => {
   if (beats.isWhatIf.value)
-    return { lead: describeWhatIf(beats.current.value.spec, player.spec.value, controls), parts: [] }
+    return { lead: describeWhatIf(beats.current.value.spec, player.spec.value, controls, tags?.value), parts: [] }
   // The intro introduces the presenter's own lab file.
   const credit = beats.creditOf(beats.current.value)
   if (beats.position.value === 0 && (credit !== undefined || beats.first.value > 0))

@@ -1,7 +1,13 @@
+import { isolate } from '../../../shared/text-direction.ts'
+
 export const strings = {
   whatIf: 'What if',
   insteadOf: (value: string, scripted: string) => `${value} instead of ${scripted}`,
   seed: (seed: number) => `seed: ${seed}`,
+  node: (node: number, tag?: string) => (tag === undefined ? `node ${node}` : `node ${node} (${isolate(tag)})`),
+  nodes: (nodes: number) => `${nodes} nodes`,
+  crashed: (nodes: string) => `${nodes} crashed`,
+  restarted: (nodes: string) => `${nodes} restarted`,
   play: (beat: number, beats: number) => `Play beat ${beat} of ${beats}`,
   /** How a deck's caption refers to the file on disk. */
   yourCode: 'Your code',

@@ -26,7 +26,7 @@ const hasAudience = computed(() => (room.get(seatsEntry) ?? []).some(({ isHere }
       {{ strings.demo.reset }}
     </button>
     <button
-      v-if="demo.canInvite && (hasAudience || demo.isInvited.value)"
+      v-if="(demo.canInvite.value && hasAudience) || demo.isInvited.value"
       type="button"
       class="theme-button"
       aria-keyshortcuts="i"

@@ -1,5 +1,7 @@
-import { computed, ref, watch, type Ref } from 'vue'
+import { groupBy } from '@peerlab/engine'
+import { computed, watch, type Ref } from 'vue'
 import {
+  attackerEntry,
   forgeAction,
   invitedEntry,
   nodeActionsEntry,
@@ -13,8 +15,10 @@ import {
 import { nodeForParticipant } from '../../../stage/protocol/node-for-participant.ts'
 import type { Player } from '../../player/use-player.ts'
 import { strings } from '../../room/strings.ts'
-import type { NodeName } from '../../views/network/node-names.ts'
-import { markerOf } from '../../room/phone-marker.ts'
+import type { NodeTags } from '../../views/network/node-tags-key.ts'
+import { maxDots } from '../../views/network/places.ts'
+import { useViews } from '../use-views.ts'
+import { fitsMarkers, markerOf } from '../../room/phone-marker.ts'
 import { room } from '../../room/room-state.ts'
 import { buildNodeTimelines } from './node-timelines.ts'
 import { useSlide } from '../../page/host.ts'
@@ -29,14 +33,27 @@ const maxForgeryTargets = 5
  * participants request. The first presenter window to finish the run does this for the whole session.
  *
  * @param touch makes this window the one that controls the demo
+ * @param hasPicture false if a chart replaces the demo's views
  */
-export function usePhoneNodes(player: Player, isActive: Readonly<Ref<boolean>>, touch: () => void) {
+export function usePhoneNodes(
+  player: Player,
+  isActive: Readonly<Ref<boolean>>,
+  touch: () => void,
+  hasPicture: boolean,
+) {
   const slide = useSlide().slideNumber
-  const attacker = ref<number>()
+  const attacker = computed({
+    get: () => (room.get(attackerEntry)?.slide === slide.value ? room.get(attackerEntry)!.phone : undefined),
+    set: (phone) => room.say(attackerEntry, phone === undefined ? null : { slide: slide.value, phone }),
+  })
   const seats = computed(() => room.get(seatsEntry) ?? [])
   /** The first run is the presenter's, so phones only watch until they're invited or one is picked as the attacker. */
   const isOpen = computed(() => room.get(invitedEntry) === slide.value || attacker.value !== undefined)
   const size = computed(() => player.recording.value?.data.size ?? 0)
+  const views = useViews(() => player.spec.value)
+  const showsTags = computed(
+    () => hasPicture && size.value <= maxDots && (views.value ?? []).some((view) => view.showsTags),
+  )
   /**
    * The state that this window last published. This window handles the phones' actions until another window replaces
    * that state.
@@ -72,6 +89,7 @@ export function usePhoneNodes(player: Player, isActive: Readonly<Ref<boolean>>, 
     const phoneDemo: PhoneDemo = {
       slide: slide.value,
       size: size.value,
+      showsTags: showsTags.value,
       acts: Object.fromEntries(acts),
       ...(attacker.value !== undefined && {
         attacker: { phone: attacker.value, acts: { [forgeAction]: strings.room.forge } },
@@ -84,9 +102,13 @@ export function usePhoneNodes(player: Player, isActive: Readonly<Ref<boolean>>, 
   }
   // These entries are deleted when the window that published them closes, so another window has to publish them again.
   const isPublished = computed(() => room.get(phoneDemoEntry) !== undefined)
-  watch([isActive, player.recording, player.isCurrent, player.isPlaying, seats, attacker, isPublished], publish, {
-    immediate: true,
-  })
+  watch(
+    [isActive, player.recording, player.isCurrent, player.isPlaying, seats, attacker, showsTags, isPublished],
+    publish,
+    {
+      immediate: true,
+    },
+  )
 
   let lastHandledId = latestActionId()
   watch(
@@ -118,7 +140,8 @@ export function usePhoneNodes(player: Player, isActive: Readonly<Ref<boolean>>, 
   return {
     seats,
     attacker,
-    names: computed(() => buildNodeLabels(isOpen.value ? seats.value : [], size.value)),
+    showsTags,
+    tags: computed((): NodeTags => (isOpen.value && showsTags.value ? buildTags(seats.value, size.value) : undefined)),
     crashRow: (row: number): void => {
       for (const node of new Set(nodesIn(row))) player.perform('crash', { node })
     },
@@ -130,26 +153,29 @@ const latestActionId = (): number => (room.get(nodeActionsEntry) ?? []).at(-1)?.
 const matchesSession = (name: string, value: unknown): boolean =>
   JSON.stringify(value) === JSON.stringify(room.get(name))
 
-// Above these limits, the labels would obscure the network.
+/** With more participants than this, their names would obscure the network. */
 const maxNames = 30
-const maxMarkers = 80
 /** The participants behind this many of the most recent actions are always labeled by name. */
 const recentActionCount = 3
+const maxNamesPerNode = 2
+const maxNameChars = 12
 
-/** Labels nodes with participants' names. In a large audience, phones get only a marker unless they acted recently. */
-function buildNodeLabels(seats: readonly Seat[], size: number): ReadonlyMap<number, NodeName> {
-  const names = new Map<number, NodeName>()
-  if (size === 0) return names
+/** Labels nodes with markers, and with names where there's room. */
+function buildTags(seats: readonly Seat[], size: number): NodeTags {
+  const tags = new Map<number, string>()
+  if (size === 0) return tags
   const actors = new Set((room.get(nodeActionsEntry) ?? []).slice(-recentActionCount).map(({ node }) => node))
   const connected = seats.map((seat, i) => ({ ...seat, phone: i + 1 })).filter(({ isHere }) => isHere)
-  for (const { name, phone } of connected) {
-    const node = nodeForParticipant(phone, size)
-    const marker = markerOf(phone)
-    const isNamed = name !== '' && (connected.length <= maxNames || actors.has(node))
-    if (!isNamed && connected.length > maxMarkers) continue
-    const text = isNamed ? `${marker} ${name}` : marker
-    const existing = names.get(node)
-    names.set(node, { text: existing === undefined ? text : `${existing.text}, ${text}` })
+  const showsAll = fitsMarkers(seats, size)
+  for (const [node, people] of groupBy(connected, ({ phone }) => nodeForParticipant(phone, size))) {
+    const isNamed = people.length <= maxNamesPerNode && (connected.length <= maxNames || actors.has(node))
+    const labels = people.map(({ phone, name }) => `${markerOf(phone)} ${isNamed ? shorten(name) : ''}`.trim())
+    if (showsAll || isNamed) tags.set(node, labels.join(', '))
   }
-  return names
+  return tags
+}
+
+function shorten(name: string): string {
+  const chars = Array.from(name)
+  return chars.length > maxNameChars ? `${chars.slice(0, maxNameChars - 1).join('')}…` : name
 }

@@ -9,6 +9,7 @@ import { strings } from '../../room/strings.ts'
 import { useSlideSteps, type Deck, type PendingRun, type Step } from '../../room/clicker.ts'
 import { room } from '../../room/room-state.ts'
 import type { StageState } from './stage-state.ts'
+import type { PhoneNodes } from './use-phone-nodes.ts'
 import { useKeys } from '../../page/use-keys.ts'
 import { useSlide } from '../../page/host.ts'
 
@@ -19,8 +20,8 @@ export interface PresentedDemoOptions {
   /** Makes this window the one that controls the demo. */
   readonly touch: () => void
   readonly controls?: Readonly<Ref<readonly ResolvedControl[]>>
-  /** The volunteer who plays the attacker. Only a demo whose nodes phones can control has this. */
-  readonly attacker?: Ref<number | undefined> | undefined
+  /** Only a demo in which phones are nodes has this. */
+  readonly cast?: Pick<PhoneNodes, 'attacker' | 'showsTags'> | undefined
   /** True if the slide chooses the parameters at runtime, so that a reset must keep them. */
   readonly keepsParameters?: boolean
   readonly beats?: Beats | undefined
@@ -29,7 +30,7 @@ export interface PresentedDemoOptions {
 export interface PresentedDemo extends Pick<PresentedDemoOptions, 'touch' | 'beats'> {
   readonly player: Player
   readonly controls: PresentedDemoOptions['controls']
-  readonly canInvite: boolean
+  readonly canInvite: Readonly<Ref<boolean>>
   readonly isInvited: Readonly<Ref<boolean>>
   togglePlay(): void
   toggleInvitation(): void
@@ -42,11 +43,12 @@ export const currentDemo = shallowRef<PresentedDemo>()
 
 /** Lets the clicker, the remote, and the presenter view operate a slide's demo. */
 export function usePresentedDemo(options: PresentedDemoOptions): void {
-  const { players, clock, touch, controls, attacker, keepsParameters = false, beats } = options
+  const { players, clock, touch, controls, cast, keepsParameters = false, beats } = options
   const player = players[0]!
   const initial = player.spec.value
   const { isPresented, goToClick, slideNumber, clicks, frontmatter } = useSlide()
   const isInvited = computed(() => room.get(invitedEntry) === slideNumber.value)
+  const canInvite = computed(() => cast?.showsTags.value === true)
   const isComputed = computed(() => players.every(({ isCurrent }) => isCurrent.value))
   const entryName = demoEntry(slideNumber.value)
   const sharedState = (): StageState | undefined => room.get(entryName)
@@ -79,19 +81,32 @@ export function usePresentedDemo(options: PresentedDemoOptions): void {
     clock.speed.value = 1
     if (beats !== undefined) beats.reset()
     else for (const each of players) each.reset({ keepsParameters })
-    if (attacker !== undefined) attacker.value = undefined
-    if (isInvited.value) room.say(invitedEntry, null)
+    endInvitation()
     // On a lab's slide, a click switches to another demo instead of revealing a finding.
     if (clicks.value > 0 && room.leads.value && initial.lab === undefined) goToClick(0)
   }
 
-  function toggleInvitation(): void {
-    if (attacker === undefined || !room.leads.value) return
-    if (!isInvited.value) beats?.leaveCloseUp()
-    // An action at the very end of a run would have no visible effect, so the audience starts from the beginning.
-    if (!isInvited.value && clock.playhead.value >= clock.end.value) pauseAt(0)
-    room.say(invitedEntry, isInvited.value ? null : slideNumber.value)
+  function endInvitation(): void {
+    if (cast?.attacker.value !== undefined) cast.attacker.value = undefined
+    if (isInvited.value) room.say(invitedEntry, null)
   }
+
+  function toggleInvitation(): void {
+    if (isInvited.value) return room.say(invitedEntry, null)
+    if (!canInvite.value || !room.leads.value) return
+    beats?.leaveCloseUp()
+    // An action at the very end of a run would have no visible effect, so the audience starts from the beginning.
+    if (clock.playhead.value >= clock.end.value) pauseAt(0)
+    room.say(invitedEntry, slideNumber.value)
+  }
+
+  // A close-up follows one node, so it has no place for the audience's tags.
+  watch(
+    () => beats?.current.value.closeUp,
+    (isCloseUp) => {
+      if (isCloseUp && isPresented.value) endInvitation()
+    },
+  )
 
   const asksQuestion = (): boolean => frontmatter['asks'] !== undefined
   const isRevealed = computed(() => asksQuestion() && clicks.value > 0)
@@ -177,7 +192,7 @@ export function usePresentedDemo(options: PresentedDemoOptions): void {
     reset,
     toggleInvitation,
     isInvited,
-    canInvite: attacker !== undefined,
+    canInvite,
   }
   const withdraw = (): void => {
     if (currentDemo.value === demo) currentDemo.value = undefined

@@ -5,13 +5,12 @@ import { useKeyHere } from '../../page/keys.ts'
 import { drawLines } from './link-lines.ts'
 import { linkOpacity } from './link-opacity.ts'
 import { maxPackets, Painter } from './painter.ts'
-import { placeTags } from './place-tags.ts'
 import { cellsFor, maxDots, nodeAt, placesIn } from './places.ts'
 import { readPalette } from './read-palette.ts'
 import type { Palette } from './sprites.ts'
 import { strings } from '../../player/strings.ts'
 import type { Player } from '../../player/use-player.ts'
-import { nodeNames } from './node-names.ts'
+import NodeTags from './NodeTags.vue'
 import { nodePickerKey } from './node-picker.ts'
 import { useHost } from '../../page/host.ts'
 
@@ -99,12 +98,6 @@ const remark = computed(() => {
 })
 
 const pickNode = inject(nodePickerKey, undefined)
-const names = inject(nodeNames, undefined)
-const nameLabels = computed(() => {
-  const at = places.value
-  if (at === undefined || names === undefined) return []
-  return placeTags(names.value, at)
-})
 
 const numbers = computed(() => {
   const at = places.value
@@ -277,14 +270,7 @@ onBeforeUnmount(() => {
       @pointerleave="hovered = undefined"
       @keydown="onKey"
     />
-    <span
-      v-for="{ node, text, left, top, width } in nameLabels"
-      :key="node"
-      class="name"
-      :style="{ left: `${left + width / 2}px`, top: `${top}px` }"
-    >
-      {{ text }}
-    </span>
+    <NodeTags v-if="places" :places="places" />
     <span
       v-for="{ node, x, y } in numbers"
       :key="node"
@@ -331,23 +317,6 @@ onBeforeUnmount(() => {
   line-height: 26px;
   white-space: nowrap;
   pointer-events: none;
-}
-/* A participant's name tag. It has no color or shape of its own, because those show a node's state. */
-.name {
-  position: absolute;
-  max-width: 150px;
-  padding: 0 5px;
-  overflow: hidden;
-  border: 1px solid var(--soft);
-  border-radius: 6px;
-  background: var(--panel);
-  font-size: 18px;
-  font-weight: 600;
-  line-height: 20px;
-  pointer-events: none;
-  text-overflow: ellipsis;
-  transform: translateX(-50%);
-  white-space: nowrap;
 }
 .number {
   position: absolute;

@@ -15,7 +15,6 @@ export interface Tag extends Box {
 
 // The size of a tag with 18 px text. Its width is an estimate, so that we don't have to measure the DOM.
 const tagHeight = 22
-const maxTagWidth = 150
 const paddingWidth = 12
 const capitalWidth = 13
 const letterWidth = 10
@@ -33,12 +32,12 @@ const sides = [
 ] as const
 
 /** Puts each name tag on the side of its node where it hides the least of the nodes and of the other tags. */
-export function placeTags(names: ReadonlyMap<number, { readonly text: string }>, places: Places): readonly Tag[] {
+export function placeTags(names: ReadonlyMap<number, string>, places: Places): readonly Tag[] {
   if (names.size === 0) return []
   const { x, y, radius } = places
   const view = { left: 0, top: 0, width: places.width, height: places.height - footer - 8 }
   const obstacles = Array.from(x, (_, node) => boxAround(x[node]!, y[node]!, 2 * radius, 2 * radius))
-  return Array.from(names, ([node, { text }]) => {
+  return Array.from(names, ([node, text]) => {
     const width = widthOf(text)
     const dx = radius + 2 + width / 2
     const dy = radius + 2 + tagHeight / 2
@@ -55,10 +54,7 @@ export function placeTags(names: ReadonlyMap<number, { readonly text: string }>,
 
 function widthOf(text: string): number {
   const widths = Array.from(text, (char) => (/[a-z ,\d]/.test(char) ? letterWidth : capitalWidth))
-  return Math.min(
-    maxTagWidth,
-    widths.reduce((sum, width) => sum + width, paddingWidth),
-  )
+  return widths.reduce((sum, width) => sum + width, paddingWidth)
 }
 
 const boxAround = (x: number, y: number, width: number, height: number): Box => ({

@@ -16,7 +16,7 @@ import {
 import { nodeForParticipant } from '../../../../stage/protocol/node-for-participant.ts'
 import { mountComposable, settle } from '../../support/page.ts'
 import { joinRoom } from '../../support/room.ts'
-import { mockSlide } from '../../support/host.ts'
+import { mockSlide, mockViews } from '../../support/host.ts'
 
 const hello = findScenario('hello')
 const scenario = {
@@ -50,15 +50,16 @@ async function open(seats: readonly Seat[] | null, run: object | null = runOf(10
   const acts = [...earlier]
   if (acts.length > 0) await tell(nodeActionsEntry, [...acts])
   mockSlide({ slideNumber: ref(4) })
+  mockViews([{ id: 'network', showsTags: true }])
   const { usePhoneNodes } = await import('../../../../ui/demo/presented/use-phone-nodes.ts')
   const done: unknown[] = []
   const player = {
     ...{ recording: shallowRef(run ?? undefined), scenario: shallowRef<object>(scenario) },
-    ...{ isCurrent: ref(true), isPlaying: ref(false) },
+    ...{ isCurrent: ref(true), isPlaying: ref(false), spec: ref({}) },
     perform: (action: string, values: object) => done.push({ action, ...values }),
   }
   const isActive = ref(true)
-  const cast = mountComposable(() => usePhoneNodes(player, isActive, () => done.push('touch'))).result
+  const cast = mountComposable(() => usePhoneNodes(player, isActive, () => done.push('touch'), true)).result
   return {
     ...{ cast, player, isActive, done, tell },
     stories: () => room.get(phoneDemoEntry) as PhoneDemo,
@@ -76,7 +77,7 @@ test("a timeline is published for each connected phone's node, and is republishe
   const { player, stories, takeEntryNames, tell } = await open([seat(), seat('', 0, false), seat()])
   expect(await takeEntryNames()).toEqual([nodeTimelineEntry(0), nodeTimelineEntry(4), phoneDemoEntry])
   expect(stories()).toStrictEqual({
-    ...{ slide: 4, size: 10 },
+    ...{ slide: 4, size: 10, showsTags: true },
     acts: { publish: 'publish it', crash: 'crash it', restart: 'restart it' },
   })
   player.recording.value = runOf(10, [[5, 7, 1]])
@@ -127,7 +128,7 @@ test('until the audience is invited, its actions are ignored and its nodes have 
   const { cast, tell, requestActions } = await open([seat('Ada')])
   await tell(invitedEntry, null)
   expect(await requestActions(['crash', 0])).toEqual([])
-  expect(cast.names.value.size).toBe(0)
+  expect(cast.tags.value).toBeUndefined()
 })
 
 test('only the window that published the timelines performs actions, and only while its slide is active', async () => {
@@ -158,13 +159,16 @@ test('crashing a seating row crashes the node of each connected phone in that ro
 })
 
 test("a node is labeled with its phone's marker and name, and a node shared by several phones gets one combined label", async () => {
-  const { cast, player } = await open([seat('Ada'), seat(), seat('gone', 0, false), seat('Bo')], runOf(3))
-  expect([...cast.names.value]).toEqual([
-    [0, { text: 'A Ada, D Bo' }],
-    [2, { text: 'B' }],
+  const { cast, player } = await open(
+    [seat('Ada'), seat(), seat('gone', 0, false), seat('Bartholomew Roberts')],
+    runOf(3),
+  )
+  expect([...cast.tags.value]).toEqual([
+    [0, 'A Ada, D Bartholomew…'],
+    [2, 'B'],
   ])
   player.recording.value = undefined
-  expect(cast.names.value.size).toBe(0)
+  expect(cast.tags.value.size).toBe(0)
 })
 
 test.each([
@@ -177,8 +181,8 @@ test.each([
   async (phones, markers, named) => {
     const { cast, requestActions } = await open(Array<Seat>(phones).fill(seat('Ada')), runOf(100))
     await requestActions(...[1, 2, 3, 4, 5].map((phone) => ['crash', nodeForParticipant(phone, 100)] as const))
-    const withName = [...cast.names.value].flatMap(([node, { text }]) => (text.endsWith(' Ada') ? [node] : []))
-    expect(cast.names.value.size).toEqual(markers)
+    const withName = [...cast.tags.value].flatMap(([node, text]) => (text.endsWith(' Ada') ? [node] : []))
+    expect(cast.tags.value.size).toEqual(markers)
     expect(withName).toHaveLength(named)
     expect(withName).toContain(nodeForParticipant(5, 100))
   },

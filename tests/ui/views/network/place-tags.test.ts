@@ -4,7 +4,7 @@ import { placeTags } from '../../../../ui/views/network/place-tags.ts'
 /** Returns the side of node 0 that its tag is on. */
 function sideOf(...nodes: readonly (readonly [x: number, y: number])[]): readonly number[] {
   const [x, y] = [0, 1].map((axis) => Float32Array.from(nodes, (node) => node[axis]!))
-  const [tag] = placeTags(new Map([[0, { text: 'AB' }]]), { x: x!, y: y!, radius: 10, width: 400, height: 300 })
+  const [tag] = placeTags(new Map([[0, 'AB']]), { x: x!, y: y!, radius: 10, width: 400, height: 300 })
   return [Math.sign(tag!.left + tag!.width / 2 - x![0]!), Math.sign(tag!.top + tag!.height / 2 - y![0]!)]
 }
 
