@@ -3,7 +3,13 @@
  */
 /// <reference types="vite/types/importMeta.d.ts" />
 import type { LabCode } from '../../compiler/labs/lab-code.ts'
-import { addressEntry, labCodePath, ownCodeQuery, privateLabsEntry } from '../../stage/protocol/messages.ts'
+import {
+  addressEntry,
+  labCodePath,
+  ownCodeQuery,
+  privateLabsEntry,
+  shownCodeEntry,
+} from '../../stage/protocol/messages.ts'
 import type { SandboxedWorker } from '../sandbox/sandboxed-worker.ts'
 import { Sandboxes } from '../sandbox/sandboxes.ts'
 import { room } from '../room/room-state.ts'
@@ -40,6 +46,7 @@ async function fetchLabCode(lab: string): Promise<LabCode> {
 
 /** Tells the student how to recover from a failed run. Saving reruns the demo only if it runs the file on disk. */
 export function wayOut(lab: string): string {
+  if (typeof room.get(shownCodeEntry)?.[lab] === 'number') return strings.chooseOtherCode
   const followsSaves = isInPlayground() || (isServed && room.get(privateLabsEntry) !== true)
   return followsSaves ? strings.repairLab(lab) : strings.checkLab(lab)
 }

@@ -33,6 +33,7 @@ export const strings = {
   repairLab: (lab: string) =>
     `Fix the file and save it to rerun the demo. For details, run "npx peerlab lab watch ${lab}" in a terminal.`,
   checkLab: (lab: string) => `For details, run "npx peerlab lab watch ${lab}" in a terminal.`,
+  chooseOtherCode: 'This is a participant’s code. The presenter can choose other code under “Code to run”.',
   formula: 'formula',
   of: (part: number, total: number) => `${part.toLocaleString('en')} of ${total.toLocaleString('en')}`,
   nodeLabel: (node: number, state: string) => `node ${node}: ${state}`,

@@ -1,6 +1,6 @@
 import { findScenario, type RunSpec, type Scenario } from '@peerlab/engine'
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue'
-import { labEntry } from '../../stage/protocol/messages.ts'
+import { labEntry, retriesEntry } from '../../stage/protocol/messages.ts'
 import { fetchRecorded } from './fetch-recorded.ts'
 import { room } from '../room/room-state.ts'
 import { branchAt, type PlayerState } from './player-state.ts'
@@ -211,6 +211,19 @@ export function usePlayer(
     },
   )
 
+  /** A run that has failed here has usually failed on the projector too. */
+  function retry(): void {
+    void computeRun()
+    room.say(retriesEntry, (room.get(retriesEntry) ?? 0) + 1)
+  }
+
+  watch(
+    () => room.get(retriesEntry),
+    () => {
+      if (problem.value !== undefined && isActive.value) void computeRun()
+    },
+  )
+
   watch(
     isActive,
     (active) => {
@@ -256,7 +269,7 @@ export function usePlayer(
     },
     perform,
     step,
-    retry: () => void computeRun(),
+    retry,
     stop,
     state: computed((): PlayerState => ({
       spec: spec.value,
