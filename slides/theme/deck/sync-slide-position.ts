@@ -10,6 +10,7 @@ import { viewPath } from './slide-addresses.ts'
 import { isAhead, isSame, startsOver } from './slide-position.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { isProxied } from '../../../ui/room/served.ts'
+import { shareDarkMode } from './share-dark-mode.ts'
 import { shareState } from './share-state.ts'
 
 /** Slidev uses this placeholder until it has rendered a slide and counted its clicks, and then corrects the URL. */
@@ -111,6 +112,7 @@ export async function syncSlidePosition(router: Router): Promise<void> {
     { immediate: true },
   )
   shareState()
+  shareDarkMode(() => router.currentRoute.value.name === 'play')
 }
 
 /**

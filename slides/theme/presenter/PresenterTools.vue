@@ -1,6 +1,6 @@
 <!-- The tools that a presenter needs only now and then. -->
 <script setup lang="ts">
-import { useDarkMode, useDrawings, useNav } from '@slidev/client'
+import { useDrawings, useNav } from '@slidev/client'
 import { toggleOverview } from '@slidev/client/state/index.ts'
 import {
   addressEntry,
@@ -13,12 +13,12 @@ import { room } from '../../../ui/room/room-state.ts'
 import { hasCaptions } from '../captions/use-captions.ts'
 import { scheduleClock } from './schedule-clock.ts'
 import { selectionQuery } from '../deck/choose-slides.ts'
+import { isProjectorDark, toggleDarkMode } from '../deck/share-dark-mode.ts'
 import { strings } from '../strings.ts'
 
 const isPointing = defineModel<boolean>('isPointing', { required: true })
 const { slides, currentSlideNo, clicks } = useNav()
 const { drawingEnabled } = useDrawings()
-const { isDark } = useDarkMode()
 
 const isOn = (entry: string): boolean => room.get(entry) === true
 const toggle = (entry: string): void => room.say(entry, !isOn(entry))
@@ -54,7 +54,7 @@ function resetSchedule(): void {
     <button type="button" :aria-pressed="isPointing" @click="isPointing = !isPointing">
       {{ strings.tools.pointer }}
     </button>
-    <button type="button" :aria-pressed="isDark" @click="isDark = !isDark">{{ strings.tools.dark }}</button>
+    <button type="button" :aria-pressed="isProjectorDark()" @click="toggleDarkMode">{{ strings.tools.dark }}</button>
     <button v-if="scheduleClock.startMs()" type="button" @click="resetSchedule">{{ strings.schedule.restart }}</button>
     <slot />
     <RouterLink

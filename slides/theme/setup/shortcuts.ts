@@ -5,6 +5,7 @@ import { useEventListener } from '@vueuse/core'
 import { onScopeDispose } from 'vue'
 import { nextStep, previousStep } from '../../../ui/room/clicker.ts'
 import { overlaySelector, useKeys } from '../../../ui/page/use-keys.ts'
+import { toggleDarkMode } from '../deck/share-dark-mode.ts'
 
 const letterShortcuts = ['toggle_dark', 'toggle_overview', 'goto']
 /** The keys that clickers send. Shift with an arrow key still skips a whole slide. */
@@ -16,12 +17,13 @@ const previousShortcuts = ['prev_space', 'prev_left', 'prev_up', 'prev_page_key'
  * handles non-character keys, such as the arrows, but we decide what Next and Previous do.
  */
 export default defineShortcutsSetup((slidev, shortcuts) => {
+  const deck = useNav()
   const { drawingEnabled } = useDrawings()
   const unlessDrawing = (action: () => void) => (): void => {
     if (!drawingEnabled.value) action()
   }
   useKeys({
-    d: unlessDrawing(slidev.toggleDark),
+    d: unlessDrawing(() => (deck.isPresenter.value ? toggleDarkMode() : slidev.toggleDark())),
     f: toggleFullscreen,
     g: unlessDrawing(slidev.showGotoDialog),
     o: unlessDrawing(slidev.toggleOverview),
@@ -31,7 +33,6 @@ export default defineShortcutsSetup((slidev, shortcuts) => {
   })
   suppressSlidevShortcuts()
   releaseFocusForClicker()
-  const deck = useNav()
   const kept = shortcuts.flatMap((shortcut) => {
     const { name = '' } = shortcut
     if (nextShortcuts.includes(name)) return [{ ...shortcut, fn: () => void nextStep(deck).run() }]

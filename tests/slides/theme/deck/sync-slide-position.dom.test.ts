@@ -27,6 +27,7 @@ async function open(isPresenter: boolean | null, address: string, place?: SlideP
     '#slidev/slides': { slides },
     '@slidev/client': { disableBuiltinSync, onSharedUpdate },
     '/slides/theme/deck/share-state.ts': { shareState },
+    '/slides/theme/deck/share-dark-mode.ts': { shareDarkMode: () => {} },
   })
   const { syncSlidePosition } = await import('../../../../slides/theme/deck/sync-slide-position.ts')
   const router = createRouter({ history: createMemoryHistory(), routes })

@@ -18,7 +18,11 @@ async function open() {
     return () => locks--
   }
   mockModules({
-    '@slidev/client': { lockShortcuts, useNav: () => ({}), useDrawings: () => ({ drawingEnabled }) },
+    '@slidev/client': {
+      lockShortcuts,
+      useNav: () => ({ isPresenter: ref(false) }),
+      useDrawings: () => ({ drawingEnabled }),
+    },
     '@slidev/client/state/index.ts': { showInfoDialog: ref(false) },
     '@slidev/types': { defineShortcutsSetup: (setup: unknown) => setup },
   })
