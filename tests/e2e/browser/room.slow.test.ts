@@ -9,32 +9,16 @@ import type { StageServer } from '../../../stage/stage-server.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { eventually, DemoPage } from '../support/demo.ts'
 import { launchBrowser } from '../support/launch-browser.ts'
-import { key, serveDeck } from '../support/shared-stage.ts'
+import { key, openPhone, serveDeck } from '../support/shared-stage.ts'
 import { fanoutDemo, slidesOf, slideWith } from '../support/slides.ts'
 import { codeHash, solution } from '../support/student.ts'
 
 const deck = '03-gossip'
-const userAgent = 'Mozilla/5.0 (Linux; Android 16) Chrome/150.0 Mobile'
 
 let [server, browser] = [] as unknown as [StageServer, Browser]
 let url = ''
 let projector: Page
 let [ann, bo, cem] = [] as unknown as Page[]
-
-/** Joins the session from an emulated phone. */
-async function openPhone(): Promise<Page> {
-  const context = await browser.newContext({
-    userAgent,
-    isMobile: true,
-    hasTouch: true,
-    viewport: { width: 390, height: 844 },
-  })
-  const page = await context.newPage()
-  page.setDefaultTimeout(60_000)
-  await page.goto(url)
-  await page.getByLabel(strings.name).waitFor()
-  return page
-}
 
 const goTo = (slide: number): Promise<unknown> => projector.evaluate(`location.hash = '#/${slide}'`)
 
@@ -42,7 +26,7 @@ beforeAll(async () => {
   await fetch(inject('siteUrl')) // Triggers the build.
   const port = await unusedPort()
   url = `http://localhost:${port}/`
-  ;[server, browser] = await Promise.all([serveDeck(deck, port), launchBrowser()])
+  ;[server, browser] = await Promise.all([serveDeck({ shows: deck }, port), launchBrowser()])
   const context = await browser.newContext({
     viewport: { width: 1280, height: 720 },
     permissions: ['clipboard-read', 'clipboard-write'],
@@ -51,7 +35,7 @@ beforeAll(async () => {
   projector.setDefaultTimeout(60_000)
   await projector.goto(`${url}?key=${key}`)
   await projector.locator('.slidev-layout').locator('visible=true').first().waitFor()
-  ;[ann, bo, cem] = await Promise.all([openPhone(), openPhone(), openPhone()])
+  ;[ann, bo, cem] = await Promise.all([1, 2, 3].map(() => openPhone(browser, url)))
 }, 600_000)
 
 afterAll(async () => {
@@ -118,6 +102,7 @@ test('phones act as nodes that can receive messages and crash, and the run’s l
   await eventually(() => heading(ann!)).toBe('not received yet')
   await ann!.getByRole('button', { name: 'crash' }).tap()
   await eventually(() => heading(ann!)).toBe('crashed')
+  await eventually(() => demo.caption()).toMatch(/node \d+ \(. <i>Ann<\/i>\) crashed/)
   await demo.settled()
   if (await demo.isPlaying()) await demo.playButton.click()
   await demo.scrub(await demo.end())
@@ -165,4 +150,20 @@ request.send()`
   await demo.button('Dee').click()
   await eventually(() => demo.link().then((link) => readLink(link).code)).toBe(codeHash(source))
   expect(await demo.box.getByRole('alert').count()).toBe(0)
+})
+
+test("the presenter's retry of a participant's failed run reaches the projector, which doesn't say to fix a file", async () => {
+  const files = { 'gossip.ts': `${solution}\nthrow new Error('Broken')\n` }
+  await fetch(url + labWorkPath.slice(1), {
+    method: 'POST',
+    body: JSON.stringify({ from: 'dee', name: 'Dee', lab: deck, files }),
+  })
+  const problem = projector.locator('.demo .problem:visible')
+  await eventually(() => problem.innerText()).toContain('Broken')
+  expect(await problem.innerText()).not.toContain('lab watch')
+  const notes = await projector.context().newPage()
+  await notes.goto(`${url}presenter`)
+  const firstFailure = await problem.elementHandle()
+  await notes.getByRole('button', { name: 'Try again' }).click()
+  await eventually(() => firstFailure.evaluate((element) => element.isConnected)).toBe(false)
 })

@@ -28,7 +28,7 @@ let [projector, notes, phone, first, second] = [] as unknown as Page[]
 
 /** An in-memory stand-in for the saved state that survives a server restart. */
 const store = new Store()
-const serve = (): Promise<StageServer> => serveDeck(deck, port, store)
+const serve = (): Promise<StageServer> => serveDeck({ shows: deck, store: () => store }, port)
 
 async function open(
   path = '',
@@ -145,7 +145,7 @@ describe.runIf(isRelease)('during a talk', () => {
   test('a show-of-hands tally appears in every window, and only the presenter can edit the tally', async () => {
     await projector!.evaluate(`location.hash = '#/${predictSlide}'`)
     await expectAllAt(predictSlide)
-    const hands = (page: Page) => page.locator(`.slidev-page-${predictSlide} .predict-hands`).first()
+    const hands = (page: Page) => page.locator('.raised-hands input').first()
     await hands(notes!).fill('17')
     const tally = (page: Page) => page.locator(`.slidev-page-${predictSlide} .predict-track b`).first().textContent()
     for (const page of [projector, phone, first]) await eventually(() => tally(page!)).toBe('17')

@@ -47,7 +47,7 @@ describe.skipIf(!hasWebKit)('in WebKit', () => {
   test('a participant joins the session and saves a name', async () => {
     await fetch(inject('siteUrl')) // Triggers the build.
     const port = await unusedPort()
-    const server = await serveDeck('03-gossip', port)
+    const server = await serveDeck({ shows: '03-gossip' }, port)
     onTestFinished(() => server.close())
     await webkit.open(`http://localhost:${port}/phone/`)
     await webkit.type('#name', 'Ann')

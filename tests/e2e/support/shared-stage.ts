@@ -1,3 +1,4 @@
+import type { Browser, Page } from 'playwright-core'
 import { inject } from 'vitest'
 import { starterCodeOf } from '../../../cli/present/start/starter-code.ts'
 import { workspaceRoot } from '../../../cli/shared/project.ts'
@@ -5,13 +6,13 @@ import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import { bundleUpload } from '../../../cli/grading/bundle-upload.ts'
 import { recordingMaker } from '../../../recording/make-recordings.ts'
 import { StageServer } from '../../../stage/stage-server.ts'
-import type { Store } from '../../../stage/session/store.ts'
+import type { Presented } from '../../../stage/stage-options.ts'
 
 /** The presenter token. */
 export const key = 'the-leaders-key'
 
 /** Serves a deck as `peerlab start --share` does. Request `siteUrl` first, so that the site has been built. */
-export async function serveDeck(deck: string, port: number, store?: Store): Promise<StageServer> {
+export async function serveDeck(presented: Presented, port: number): Promise<StageServer> {
   const server = new StageServer({
     decks: async () => inject('siteFolder'),
     practice: () => Promise.reject(new Error('Not available in this test.')),
@@ -25,11 +26,24 @@ export async function serveDeck(deck: string, port: number, store?: Store): Prom
     bundleSent: bundleUpload,
     workspace: workspaceRoot,
     port,
-    shows: deck,
     entry: 'slides.md',
     shared: { key, host: () => '127.0.0.1' },
-    ...(store && { store: () => store }),
+    ...presented,
   })
   await server.listen()
   return server
+}
+
+/** Opens a URL on an emulated phone that has its own cookies. */
+export async function openPhone(browser: Browser, url: string): Promise<Page> {
+  const userAgent = 'Mozilla/5.0 (Linux; Android 16) Chrome/150.0 Mobile'
+  const page = await browser.newPage({
+    userAgent,
+    isMobile: true,
+    hasTouch: true,
+    viewport: { width: 390, height: 844 },
+  })
+  page.setDefaultTimeout(60_000)
+  await page.goto(url)
+  return page
 }
