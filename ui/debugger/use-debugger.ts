@@ -5,8 +5,6 @@ import type { NodeStep, StepDetail } from '../../recording/debugger/debug-sessio
 import { Superseded } from '../player/run-client.ts'
 import type { Player } from '../player/use-player.ts'
 
-export type Debugger = ReturnType<typeof useDebugger>
-
 /** Keeps the selected node and event in sync with the player's playhead, and fetches their state from the worker. */
 export function useDebugger(player: Player, link: RunLink) {
   const { client, spec } = player

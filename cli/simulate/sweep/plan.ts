@@ -73,11 +73,6 @@ export class SweepPlan {
     return this.spec.customScenario?.version ?? engineVersion
   }
 
-  /** The axes that have more than one value. */
-  get varied(): readonly Axis[] {
-    return this.spec.axes.filter(({ values }) => values.length > 1)
-  }
-
   /**
    * Yields run indexes in execution order: every point with the first seed, then every point with the second, and so
    * on. That way, a partial sweep covers every point and the time estimate converges quickly.

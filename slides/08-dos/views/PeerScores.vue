@@ -6,11 +6,9 @@ import { parameterOf, useBeatRuns, type Player } from '@peerlab/ui/player'
 import { computed } from 'vue'
 import { scoreAt, scoreLines, type ScoreLine } from './score-lines.ts'
 
-const { player, maxAttackers } = defineProps<{
+const { player } = defineProps<{
   player: Player
   active: boolean
-  /** Limits the attackers' lines, which overlap. */
-  maxAttackers?: number
 }>()
 defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
 
@@ -49,7 +47,7 @@ const series = computed((): Series[] => [
         .map(([at, score]): Point => [at / 1000, score]) ?? [],
   },
   ...seriesOf('isFalsePositive', 'unlucky', 'special'),
-  ...seriesOf('isAttacker', 'attacker', 'bad').slice(0, maxAttackers),
+  ...seriesOf('isAttacker', 'attacker', 'bad'),
 ])
 
 const label = computed(() => {

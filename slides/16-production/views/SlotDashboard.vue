@@ -6,18 +6,12 @@ import { useHistory, type Player } from '@peerlab/ui/player'
 import { computed, ref } from 'vue'
 import TelemetryBoard from '../../../ui/dashboard/TelemetryBoard.vue'
 
-const { player, showsWholeRun } = defineProps<{
-  player: Player
-  /** Ignores the playhead, for a demo that has no playback controls. */
-  showsWholeRun?: boolean
-}>()
+const { player } = defineProps<{ player: Player }>()
 
 const frame = ref<HTMLElement>()
 const box = useSize(frame)
 const history = useHistory<SlotHistory>(player)
-const now = computed(() =>
-  showsWholeRun || player.readout.value >= player.end.value ? undefined : player.readout.value,
-)
+const now = computed(() => (player.readout.value >= player.end.value ? undefined : player.readout.value))
 /** A chapter gives the board the height that it needs, whereas a slide, the playground, or a wide view has a fixed frame. */
 const fitsFrame = computed(() => box.value.width > (frame.value?.closest('.slidev-layout, .is-standalone') ? 600 : 900))
 </script>

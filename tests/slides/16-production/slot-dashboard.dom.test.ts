@@ -5,11 +5,11 @@ import SlotDashboard from '../../../slides/16-production/views/SlotDashboard.vue
 import type { Player } from '../../../ui/player/use-player.ts'
 import { sampleTelemetry } from '../../support/telemetry.ts'
 
-function open(showsWholeRun = false) {
+function open() {
   const readout = ref(0)
   const recording = ref({ data: { history: { telemetry: sampleTelemetry } } })
   const player = { readout, end: ref(sampleTelemetry.durationMs), recording } as unknown as Player
-  const board = mount(SlotDashboard, { props: { player, showsWholeRun } })
+  const board = mount(SlotDashboard, { props: { player } })
   return async (time: number) => {
     readout.value = time
     await nextTick()
@@ -38,8 +38,4 @@ test("the slot's dashboard shows only what has happened by the playhead, on axes
     markers: ['Deployed v2'],
     axisTop: '2.5 s',
   })
-})
-
-test("the slot's dashboard ignores the playhead if showsWholeRun is set", async () => {
-  expect(await open(true)(0)).toEqual(wholeRun)
 })
