@@ -5,7 +5,6 @@ const benchmarks: ReadonlyMap<string, string> = new Map([
   ['class', './class/main.ts'],
   ['class-grade', './class/grade.ts'],
   ['engine', './engine/main.ts'],
-  ['exam', './exam/main.ts'],
   ['failures', './failures/main.ts'],
   ['grading', './grading/main.ts'],
   ['languages', './grading/languages.ts'],

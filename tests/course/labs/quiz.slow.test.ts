@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { formatActions, formatQuestion } from '../../../cli/grading/format-questions.ts'
 import { contractOf } from '../../../cli/grading/lab/contract-of.ts'
 import { writeQuiz } from '../../../course/labs/quiz.ts'
-import { examLabs } from '../../../tools/bench/exam/sample-sheets.ts'
+import { examLabs } from '../../cli/support/sample-sheets.ts'
 import { solutionOf } from '../../support/solutions.ts'
 
 test.each(examLabs)('each question of %s shows its run, and only its answer matches that run', async (lab) => {

@@ -6,7 +6,7 @@ import { whyQuestions } from '../../../cli/grading/lab/lab-data.ts'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { copiedFiles } from '../../../cli/setup/student-repo/student-files.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { examLabs } from '../../../tools/bench/exam/sample-sheets.ts'
+import { examLabs } from '../../cli/support/sample-sheets.ts'
 
 /** A class's repository has these files. Handouts and the sites' bundles are made from them too. */
 const studentFiles = [...copiedFiles(readManifests()), ...globSync('labs/*/tasks.md', { cwd: projectRoot })]

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { answerKey } from '../../../../cli/class/exam/sheet.ts'
 import { isTopicAvailable, overlaps } from '../../../../course/labs/exam/overlap.ts'
-import { codeFromHints, examLabs, sampleSheet } from '../../../../tools/bench/exam/sample-sheets.ts'
+import { codeFromHints, examLabs, sampleSheet } from '../../support/sample-sheets.ts'
 
 test.each(examLabs)('%s gives six questions on the reference solution, and on code from the hints', async (lab) => {
   for (const code of [undefined, codeFromHints(lab)]) {

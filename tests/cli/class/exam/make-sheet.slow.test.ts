@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { renderSheet } from '../../../../cli/class/exam/pages/sheet-page.ts'
 import { isTopicAvailable } from '../../../../course/labs/exam/overlap.ts'
 import { optionLetters, type ExamQuestion } from '../../../../course/labs/exam/question.ts'
-import { codeFromHints, sampleSheet } from '../../../../tools/bench/exam/sample-sheets.ts'
+import { codeFromHints, sampleSheet } from '../../support/sample-sheets.ts'
 
 /** Each statement delivers its own name, so a trace shows which one is missing. */
 const labeledGossip = `export class Gossip {

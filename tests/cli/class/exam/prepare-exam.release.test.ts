@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { oralSheets } from '../../../../cli/class/exam/oral-exams.ts'
 import { mergeClasses } from '../../../../cli/class/merge-classes.ts'
 import { withdraw } from '../../../../cli/class/withdraw.ts'
-import { codeFromHints } from '../../../../tools/bench/exam/sample-sheets.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
+import { codeFromHints } from '../../support/sample-sheets.ts'
 
 const gossip = codeFromHints('03-gossip')
 

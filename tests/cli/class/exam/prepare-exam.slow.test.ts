@@ -8,9 +8,9 @@ import { answerKey } from '../../../../cli/class/exam/sheet.ts'
 import type { Message } from '../../../../cli/class/messages/message.ts'
 import { studentWithId } from '../../../../cli/class/roster/student.ts'
 import { readKey } from '../../../../cli/grading/key.ts'
-import { codeFromHints, sampleSheet } from '../../../../tools/bench/exam/sample-sheets.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { captureOutput } from '../../support/class.ts'
+import { codeFromHints, sampleSheet } from '../../support/sample-sheets.ts'
 
 const lab = '03-gossip'
 const gossip = codeFromHints(lab)

@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { codeFromHints } from '../../../../tools/bench/exam/sample-sheets.ts'
 import { ClassRuns, questionIds, questionsIn } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { call } from '../../support/peerlab.ts'
+import { codeFromHints } from '../../support/sample-sheets.ts'
 
 const code = codeFromHints('03-gossip')
 const helper = 'export const fanout = 3'

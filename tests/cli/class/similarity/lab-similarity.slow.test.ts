@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { labSimilarity, referenceSources } from '../../../../cli/class/similarity/lab-similarity.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { readLabText } from '../../../../cli/labs/read-lab-text.ts'
-import { codeFromHints } from '../../../../tools/bench/exam/sample-sheets.ts'
 import { readSources } from '../../../released/releases.ts'
+import { codeFromHints } from '../../support/sample-sheets.ts'
 
 function submitTwice(lab: string, text: string) {
   const manifest = findManifest(lab)
