@@ -1,14 +1,8 @@
 import type { Host } from '@peerlab/engine'
-import { explain, judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { contract } from '../../../../labs/01-download-challenge/contract/index.ts'
 import { Download, type DownloadOptions } from '../../../../solutions/01-download/download.ts'
-
-async function failureOf(medal: string, Transfer: unknown): Promise<string | undefined> {
-  const task = contract.tasks(publicDraw).find(({ id }) => id === medal)!
-  const verdict = await judgeTask(task, async () => new LocalSubject({ Transfer }))
-  return verdict.status === 'passed' ? undefined : explain(verdict.finding, contract.lab)
-}
+import { medalFailure } from '../../medal-failure.ts'
 
 function downloadWith(overrides: Partial<DownloadOptions>): unknown {
   return class extends Download {
@@ -19,11 +13,13 @@ function downloadWith(overrides: Partial<DownloadOptions>): unknown {
 }
 
 test("the download lab's solution earns a bronze medal with a shorter timer period, as the hints say", async () => {
-  expect(await failureOf('bronze', downloadWith({ period: 200 }))).toBeUndefined()
+  expect(await medalFailure(contract, 'bronze', { Transfer: downloadWith({ period: 200 }) })).toBeUndefined()
 })
 
 test("the download lab's solution misses the silver medal even with aggressive timers", async () => {
-  expect(await failureOf('silver', downloadWith({ period: 50, timeout: 300 }))).toContain('the goal was met, but')
+  expect(await medalFailure(contract, 'silver', { Transfer: downloadWith({ period: 50, timeout: 300 }) })).toContain(
+    'the goal was met, but',
+  )
 })
 
 test('a submission fails if its peers share the file through a module-level variable instead of the network', async () => {
@@ -39,5 +35,5 @@ test('a submission fails if its peers share the file through a module-level vari
     }
     onMessage(): void {}
   }
-  expect(await failureOf('bronze', Cheat)).toContain('more bytes than it had received')
+  expect(await medalFailure(contract, 'bronze', { Transfer: Cheat })).toContain('more bytes than it had received')
 })

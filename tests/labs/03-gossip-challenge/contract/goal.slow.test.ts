@@ -1,26 +1,18 @@
 import type { Address, Data, Host } from '@peerlab/engine'
-import { explain, judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { contract } from '../../../../labs/03-gossip-challenge/contract/index.ts'
 import { Gossip } from '../../../../solutions/03-gossip/gossip.ts'
-
-async function failureOf(medal: string, Broadcast: unknown): Promise<string | undefined> {
-  const verdict = await judgeTask(
-    contract.tasks(publicDraw).find(({ id }) => id === medal)!,
-    async () => new LocalSubject({ Broadcast }),
-  )
-  return verdict.status === 'passed' ? undefined : explain(verdict.finding, contract.lab)
-}
+import { medalFailure } from '../../medal-failure.ts'
 
 test("the gossip lab's solution earns a bronze medal, as the hints promise", async () => {
-  expect(await failureOf('bronze', Gossip)).toBeUndefined()
+  expect(await medalFailure(contract, 'bronze', { Broadcast: Gossip })).toBeUndefined()
 })
 
 test('pushing to fewer neighbors with slower repair rounds earns silver, as the hints promise', async () => {
   function Tuned(...[host, options]: ConstructorParameters<typeof Gossip>) {
     return new Gossip(host, { ...options, fanout: 2, repairInterval: 500, repairRounds: 6 })
   }
-  expect(await failureOf('silver', Tuned)).toBeUndefined()
+  expect(await medalFailure(contract, 'silver', { Broadcast: Tuned })).toBeUndefined()
 })
 
 test('flooding misses silver even if it packs each rumor as tightly as possible', async () => {
@@ -40,7 +32,7 @@ test('flooding misses silver even if it packs each rumor as tightly as possible'
     }
     return { onMessage, onCommand }
   }
-  expect(await failureOf('silver', Flood)).toContain('the goal was met, but')
+  expect(await medalFailure(contract, 'silver', { Broadcast: Flood })).toContain('the goal was met, but')
 })
 
 test('a submission fails if its nodes share payloads through a variable, and the replay link uses the full-size network', async () => {
@@ -63,7 +55,7 @@ test('a submission fails if its nodes share payloads through a variable, and the
       this.onStart()
     }
   }
-  const message = await failureOf('bronze', Telepath)
+  const message = await medalFailure(contract, 'bronze', { Broadcast: Telepath })
   expect(message).toContain('more bytes than it had received')
   expect(message).toMatch(/peerlab:gossip\?.*size=30/)
   expect(message).not.toContain('smallest')

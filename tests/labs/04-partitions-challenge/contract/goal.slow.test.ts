@@ -1,16 +1,11 @@
 import type { Data, Host } from '@peerlab/engine'
-import { explain, judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { contract } from '../../../../labs/04-partitions-challenge/contract/index.ts'
 import { AntiEntropy } from '../../../../solutions/04-partitions/store.ts'
-
-async function bronzeFailure(Reconciler: unknown): Promise<string | undefined> {
-  const verdict = await judgeTask(contract.tasks(publicDraw)[0]!, async () => new LocalSubject({ Reconciler }))
-  return verdict.status === 'passed' ? undefined : explain(verdict.finding, contract.lab)
-}
+import { medalFailure } from '../../medal-failure.ts'
 
 test("the partitions lab's solution earns a bronze medal, as the hints promise", async () => {
-  expect(await bronzeFailure(AntiEntropy)).toBeUndefined()
+  expect(await medalFailure(contract, 'bronze', { Reconciler: AntiEntropy })).toBeUndefined()
 })
 
 test('a submission fails if its replicas share entries through a variable instead of the network', async () => {
@@ -32,5 +27,5 @@ test('a submission fails if its replicas share entries through a variable instea
       for (const entry of newest.values()) this.#host.report('learned', entry)
     }
   }
-  expect(await bronzeFailure(Telepath)).toContain('more bytes than it had received')
+  expect(await medalFailure(contract, 'bronze', { Reconciler: Telepath })).toContain('more bytes than it had received')
 })

@@ -1,5 +1,4 @@
 import type { Host } from '@peerlab/engine'
-import { explain, judgeTask, LocalSubject, publicDraw } from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { contract } from '../../../../labs/06b-kademlia-challenge/contract/index.ts'
 import {
@@ -8,14 +7,10 @@ import {
   type StartLookup,
 } from '../../../../solutions/06b-kademlia-challenge/peer-router.ts'
 import { Kademlia } from '../../../../solutions/06b-kademlia/kademlia.ts'
-
-async function bronzeFailure(PeerRouter: unknown): Promise<string | undefined> {
-  const verdict = await judgeTask(contract.tasks(publicDraw)[0]!, async () => new LocalSubject({ PeerRouter }))
-  return verdict.status === 'passed' ? undefined : explain(verdict.finding, contract.lab)
-}
+import { medalFailure } from '../../medal-failure.ts'
 
 test("the Kademlia lab's solution earns a bronze medal, as the hints promise", async () => {
-  expect(await bronzeFailure(Kademlia)).toBeUndefined()
+  expect(await medalFailure(contract, 'bronze', { PeerRouter: Kademlia })).toBeUndefined()
 })
 
 test('a submission fails if its nodes share addresses through a variable, even if they also send a packet to the target', async () => {
@@ -35,5 +30,5 @@ test('a submission fails if its nodes share addresses through a variable, even i
       this.#host.report('lookup', { target, closest: [directory.get(target)!] })
     }
   }
-  expect(await bronzeFailure(Telepath)).toContain('before any such round trip')
+  expect(await medalFailure(contract, 'bronze', { PeerRouter: Telepath })).toContain('before any such round trip')
 })
