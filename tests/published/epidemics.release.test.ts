@@ -5,6 +5,7 @@
 import { Run } from '@peerlab/engine'
 import { logistic, logisticTime, Spread } from '@peerlab/engine/measures'
 import { test } from 'vitest'
+import { finished } from '../support/scenario-runs.ts'
 import { expectAtMost, expectPublished, seeds } from './results.ts'
 
 const size = 10_000
@@ -24,11 +25,9 @@ const residues = [0.2032, 0.0595, 0.0198, 0.00698, 0.00252]
 for (const [i, residue] of residues.entries()) {
   const k = i + 1
   test(`a stop probability of 1/${k} leaves a fraction ${residue} of the nodes uninformed (Demers 1987)`, () => {
-    const measured = seeds(100, 4).map((seed) => {
-      const run = new Run({ scenario: 'gossip', seed, parameters: { ...baseParameters, stop: 'coin-feedback', k } })
-      run.finish()
-      return run.world.measures()['residue']!
-    })
+    const measured = seeds(100, 4).map(
+      (seed) => finished('gossip', seed, { ...baseParameters, stop: 'coin-feedback', k }).world.measures()['residue']!,
+    )
     expectPublished(
       {
         quantity: `SIR in continuous time: residue, k = ${k}`,

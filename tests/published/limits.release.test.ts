@@ -5,7 +5,6 @@
  * - Radio: Semtech AN1200.13 for time on air, and Abramson, "The ALOHA system", 1970, for collisions.
  * - Rewards: Helium Improvement Proposal 17, 2020.
  */
-import { Run } from '@peerlab/engine'
 import {
   framesPerHour,
   loraTimeOnAir,
@@ -14,6 +13,7 @@ import {
   rendezvousFraction,
 } from '@peerlab/engine/measures'
 import { test } from 'vitest'
+import { finished } from '../support/scenario-runs.ts'
 import { expectExact, expectPublished, isFull, seeds } from './results.ts'
 
 const conficker = { names: 50_000, tried: 500 }
@@ -63,11 +63,7 @@ test('a 1% duty cycle allows 12 LoRa frames of 51 bytes per hour at SF12, and 30
 
 test('100 sensors with a 1% duty cycle lose 86% of their frames on one channel', () => {
   const duration = isFull ? 36_000_000 : 6_000_000
-  const measured = seeds(10, 4).map((seed) => {
-    const run = new Run({ scenario: 'radio', seed, parameters: { duration } })
-    run.finish()
-    return run.world.measures()['lost']!
-  })
+  const measured = seeds(10, 4).map((seed) => finished('radio', seed, { duration }).world.measures()['lost']!)
   expectPublished(
     {
       quantity: 'frame loss for 100 sensors at a 1% duty cycle on one channel',

@@ -6,8 +6,8 @@
  * The source never fails. It has one child in the binary tree and 16 per stripe. With one child per stripe, each path
  * would have one more viewer on it.
  */
-import { Run } from '@peerlab/engine'
 import { expect, test } from 'vitest'
+import { finished } from '../support/scenario-runs.ts'
 import { expectPublished, seeds } from './results.ts'
 
 const source = 'Monte Carlo simulation of SplitStream trees'
@@ -17,8 +17,7 @@ const singleFrame = { failures: 0.02, failAt: 0, latency: 1, jitter: 0, buffer: 
 
 function runs(parameters: object, seeds: readonly number[]): { loss: number; resting: number; most: number }[] {
   return seeds.map((seed) => {
-    const run = new Run({ scenario: 'live-stream', seed, parameters: { ...singleFrame, ...parameters } })
-    run.finish()
+    const run = finished('live-stream', seed, { ...singleFrame, ...parameters })
     const { loss, resting } = run.world.measures() as { loss: number; resting: number }
     const { screens } = run.world.overview!() as unknown as { screens: (readonly number[] | null)[] }
     const missing = screens.slice(1).flatMap((each) => (each === null ? [] : [each.length]))

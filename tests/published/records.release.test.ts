@@ -3,9 +3,10 @@
  * one. Eight nodes store the record, so at least one is honest with probability 1 − q⁸. The storage rules come from BEP
  * 44 ("Storing arbitrary data in the DHT") and IPNS ("IPNS Record and Protocol", specs.ipfs.tech).
  */
-import { deriveStream, Run } from '@peerlab/engine'
+import { deriveStream } from '@peerlab/engine'
 import { bep44Records, ipnsRecords, maxSaltBytes } from '@peerlab/engine/protocols'
 import { test } from 'vitest'
+import { finished } from '../support/scenario-runs.ts'
 import { expectExact, expectProbability, seeds } from './results.ts'
 
 const stores = 8
@@ -15,9 +16,7 @@ function findsNewest(q: number, answers: number, seed: number): 0 | 1 {
   const draw = deriveStream(seed, 'network', String(q))
   const liars = Array.from({ length: stores }, () => draw.chance(q)).filter(Boolean).length
   const parameters = { stores, liars, answers, readers: 1, updateInterval: 1000, duration: 2400 }
-  const run = new Run({ scenario: 'records', seed, parameters })
-  run.finish()
-  return run.world.measures()['newest'] === 1 ? 1 : 0
+  return finished('records', seed, parameters).world.measures()['newest'] === 1 ? 1 : 0
 }
 
 for (const q of [0.5, 0.9]) {

@@ -4,15 +4,13 @@
  * Push-pull: Karp et al., "Randomized rumor spreading", 2000.
  * The expected values are means from an independent Monte Carlo simulation of this exact model.
  */
-import { Run } from '@peerlab/engine'
 import { test } from 'vitest'
+import { finished } from '../support/scenario-runs.ts'
 import { expectPublished, isFull, onlyInFull, seeds } from './results.ts'
 
 function rounds(size: number, seed: number, style: { readonly [name: string]: unknown }): number {
   const parameters = { size, topology: 'complete', fanout: 1, timing: 'rounds', ...style }
-  const run = new Run({ scenario: 'gossip', seed, parameters })
-  run.finish()
-  return run.world.measures()['rounds']!
+  return finished('gossip', seed, parameters).world.measures()['rounds']!
 }
 
 const sizes = [

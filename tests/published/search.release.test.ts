@@ -4,19 +4,18 @@
  * is the number of nodes per replica. Greedy routing follows Kleinberg, "The small-world phenomenon: an algorithmic
  * perspective", STOC 2000.
  */
-import { deriveStream, randomRegular, Run, Simulation } from '@peerlab/engine'
+import { deriveStream, randomRegular, Simulation } from '@peerlab/engine'
 import { allocateReplicas, expectedProbes, KleinbergGrid, mean, Zipf } from '@peerlab/engine/measures'
 import { Flooding } from '@peerlab/engine/protocols'
 import { expect, test } from 'vitest'
+import { finished } from '../support/scenario-runs.ts'
 import { expectExact, expectPublished, isFull, onlyInFull, seeds } from './results.ts'
 
 const replication = 'Cohen and Shenker 2002'
 
 /** Runs the `copies` scenario and returns the probe count of each search. */
 function probes(seed: number, parameters: { readonly [name: string]: unknown }): readonly number[] {
-  const run = new Run({ scenario: 'copies', seed, parameters })
-  run.finish()
-  return run.world.history!() as readonly number[]
+  return finished('copies', seed, parameters).world.history!() as readonly number[]
 }
 
 test.each([

@@ -10,6 +10,7 @@
 import { Run } from '@peerlab/engine'
 import { flashCrowdTime, mean, steadySwarmTime } from '@peerlab/engine/measures'
 import { expect, test } from 'vitest'
+import { finished } from '../support/scenario-runs.ts'
 import { expectPublished, isFull, onlyInFull, seeds } from './results.ts'
 
 for (const [pieces, published] of [
@@ -47,8 +48,7 @@ function hypercubeRounds(dimensions: number, pieces: number): number {
 /** Returns the swarm size after 1500 peer upload times, starting from just the seed. */
 function peersAfter(seedRate: number, seed: number): number {
   const parameters = { size: 1800, waiting: 0, pieces: 5, latency: 1, duration: 1_500_000, seedRate }
-  const run = new Run({ scenario: 'missing-piece', seed, parameters })
-  run.finish()
+  const run = finished('missing-piece', seed, parameters)
   const { peers, lacking, others } = run.world.measures()
   if (seedRate < 1) {
     expect(lacking!).toBeGreaterThan(0.99)
@@ -126,8 +126,7 @@ test.runIf(isFull)("a simulated swarm's download time stays the same when peers 
  */
 function freeRiderSlowdown(freeRiders: number, seed: number): number {
   const parameters = { size: 302, freeRiders, askAll: true, pieces: 60, pieceLength: 64 }
-  const run = new Run({ scenario: 'choking', seed, parameters })
-  run.finish()
+  const run = finished('choking', seed, parameters)
   const { giversTime, ridersTime } = run.world.measures()
   return ridersTime! / giversTime!
 }

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { stripVTControlCharacters } from 'node:util'
-import { Run } from '@peerlab/engine'
 import { describe, expect, it } from 'vitest'
+import { finished } from '../../support/scenario-runs.ts'
 import { call, peerlab, type SpawnOptions } from '../support/peerlab.ts'
 
 interface Result {
@@ -30,8 +30,7 @@ describe('a replay link with a fingerprint', () => {
 describe('peerlab run --json', () => {
   it('prints the same results as running the engine directly', async () => {
     const { wallSeconds, rssBytes, ...result } = await run(['gossip', '--seed', '7'])
-    const direct = new Run({ scenario: 'gossip', seed: 7 })
-    direct.finish()
+    const direct = finished('gossip', 7)
     const { simulation } = direct.session
     expect(result).toEqual({
       scenario: 'gossip',

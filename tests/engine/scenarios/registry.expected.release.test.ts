@@ -2,8 +2,9 @@
  * Many scenarios show a formula's prediction next to a metric. This test compares each prediction with the mean over
  * many runs, using the default parameters plus any values that the formula assumes.
  */
-import { Run, scenarios, type Measure, type Scenario } from '@peerlab/engine'
+import { scenarios, type Measure, type Scenario } from '@peerlab/engine'
 import { expect, test } from 'vitest'
+import { finished } from '../../support/scenario-runs.ts'
 import { summarize } from '../../support/statistics.ts'
 
 /** The relative error allowed in addition to three standard errors. */
@@ -16,15 +17,9 @@ test.each(scenarios.filter((scenario) => formulasOf(scenario).length > 0))(
   '$id: the predicted metrics match the simulated means',
   (scenario) => {
     const formulas = formulasOf(scenario)
-    const runs = seeds.map((seed) => {
-      const run = new Run({
-        scenario: scenario.id,
-        seed,
-        parameters: Object.assign({}, ...formulas.map(({ assumes }) => assumes)),
-      })
-      run.finish()
-      return run.world.measures()
-    })
+    const runs = seeds.map((seed) =>
+      finished(scenario.id, seed, Object.assign({}, ...formulas.map(({ assumes }) => assumes))).world.measures(),
+    )
     for (const { name, label, expects } of formulas) {
       // Skip runs where the metric is null, for example because no purchase took place.
       const pairs = runs.flatMap(({ [expects!]: measured, [name]: expected }) =>

@@ -1,12 +1,11 @@
 /** Verifies that the swarm views reconstruct the same state from a run's history as the run itself reports. */
-import { Run } from '@peerlab/engine'
 import type { ChokingHistory, MissingPieceHistory } from '@peerlab/engine/scenarios'
 import { expect, test } from 'vitest'
 import { finishersOf, swarmAt } from '../../../slides/10-swarms/views/swarm-history.ts'
+import { finished } from '../../support/scenario-runs.ts'
 
 test("the finishing times in the history average to the run's metric for free riders", () => {
-  const run = new Run({ scenario: 'choking', seed: 1, parameters: { size: 12, pieces: 20 } })
-  run.finish()
+  const run = finished('choking', 1, { size: 12, pieces: 20 })
   const finishers = finishersOf(run.world.history!() as unknown as ChokingHistory)
   const riders = finishers.filter(({ isFreeRider }) => isFreeRider)
   expect(finishers).toHaveLength(10)
@@ -16,8 +15,7 @@ test("the finishing times in the history average to the run's metric for free ri
 })
 
 test('reconstructs the peers in the swarm and their missing pieces from the history', () => {
-  const run = new Run({ scenario: 'missing-piece', seed: 1, parameters: { stays: 1, duration: 20_000 } })
-  run.finish()
+  const run = finished('missing-piece', 1, { stays: 1, duration: 20_000 })
   const { peers, most } = swarmAt(run.world.history!() as unknown as MissingPieceHistory, 20_000)
   expect(peers.length).toBe(run.world.measures()['peers'])
   expect(most).toBeGreaterThanOrEqual(60)

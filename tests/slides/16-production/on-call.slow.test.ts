@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs'
-import { answersOf, isIncident, Run, scenarios, telemetryOf } from '@peerlab/engine'
+import { answersOf, isIncident, scenarios, telemetryOf } from '@peerlab/engine'
 import { parse } from '@slidev/parser'
 import { expect, test } from 'vitest'
 import { alertRows, damageOf, stepPaths, summarize } from '../../../slides/16-production/components/incident-graph.ts'
 import { telemetryFor } from '../../../slides/16-production/components/incident-telemetry.ts'
 import { seed, stories } from '../../../slides/16-production/on-call-beats.ts'
+import { finished } from '../../support/scenario-runs.ts'
 import * as votes from '../../../slides/16-production/on-call-votes.ts'
 
 const path = new URL('../../../slides/16-production/on-call.md', import.meta.url)
@@ -14,8 +15,7 @@ test.each(scenarios.filter(isIncident).filter(({ id }) => id !== 'on-call'))(
   'the on-call slides for $id show an alert, have a click for each beat, and mark the true cause as correct',
   ({ id, incident }) => {
     const { content, frontmatter } = slides.find((slide) => slide.frontmatter['id'] === id)!
-    const run = new Run({ scenario: id, seed })
-    run.finish()
+    const run = finished(id, seed)
     const { alert } = telemetryOf(run)
     expect(alert).toBeDefined()
     expect(frontmatter['clicks']).toBe(stories[id]!.evidence.length - 1)
@@ -31,8 +31,7 @@ test.each(scenarios.filter(isIncident).filter(({ id }) => id !== 'on-call'))(
 test.each(Object.entries(stories))(
   'the graphs of %s single out the culprit only after the vote',
   (scenario, { evidence, cause }) => {
-    const run = new Run({ scenario, seed })
-    run.finish()
+    const run = finished(scenario, seed)
     const telemetry = telemetryOf(run)
     const namesIn = ({ graphs }: typeof cause): string[] =>
       graphs.flatMap((graph) => summarize(telemetry, graph, Infinity).colored.members)

@@ -2,6 +2,7 @@ import { answersOf, defineIncident, findScenario, Run, telemetryOf } from '@peer
 import type { Incident, IncidentDefinition } from '@peerlab/engine'
 import type { Telemetry } from '@peerlab/engine/measures'
 import { describe, expect, test } from 'vitest'
+import { finished } from '../../../support/scenario-runs.ts'
 
 const { incident } = findScenario('late-blocks') as Incident
 
@@ -28,9 +29,7 @@ test("telemetryOf rejects a run of a scenario that isn't an incident", () => {
 })
 
 function finish(scenario: string, seed: number, conditions = 'incident'): Run {
-  const run = new Run({ scenario, seed, parameters: { conditions } })
-  run.finish()
-  return run
+  return finished(scenario, seed, { conditions })
 }
 
 /** Returns the name of the line with the highest total in one node's view of a panel. */
