@@ -1,9 +1,8 @@
 import { execFileSync, execSync, type ExecSyncOptionsWithStringEncoding } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { npmEnvironment } from './npm-environment.js'
-import { tryRemoveFolder } from './remove-folder.ts'
+import { createTempFolder } from './temp-folder.ts'
 
 /** Runs npm in a directory and returns its stdout. It ignores the project directory of any parent npm process. */
 export function runNpm(folder: string, ...args: readonly string[]): string {
@@ -21,11 +20,7 @@ export function runNpm(folder: string, ...args: readonly string[]): string {
 
 /** Returns the tarball of a directory. `tar` would be faster, but the registry rejects its directory entries. */
 export function npmPack(dir: string): Uint8Array {
-  const outDir = mkdtempSync(join(tmpdir(), 'peerlab-tarball-'))
-  try {
-    runNpm(dir, 'pack', '--ignore-scripts', '--no-json', '--loglevel=error', '--pack-destination', outDir)
-    return readFileSync(join(outDir, readdirSync(outDir)[0]!))
-  } finally {
-    tryRemoveFolder(outDir)
-  }
+  using outDir = createTempFolder('tarball')
+  runNpm(dir, 'pack', '--ignore-scripts', '--no-json', '--loglevel=error', '--pack-destination', outDir.path)
+  return readFileSync(join(outDir.path, readdirSync(outDir.path)[0]!))
 }

@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, writeFileSync, existsSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { tryRemoveFolder } from '../../shared/remove-folder.ts'
+import { createTempFolder } from '../../shared/temp-folder.ts'
 
 /** The only parts of the file system that a confined compiler can see, apart from the system's libraries. */
 export interface Visible {
@@ -67,17 +66,13 @@ export function findConfinement(): Confinement {
 
 /** Tests that a confined process starts, sees its working directory, and doesn't see the file next to it. */
 export function isWorking(confinement: Confinement): boolean {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-probe-'))
-  try {
-    const work = join(dir, 'work')
-    mkdirSync(work)
-    for (const path of [join(dir, 'hidden'), join(work, 'visible')]) writeFileSync(path, '')
-    const test = ['/bin/sh', '-c', 'test -e visible && test ! -e ../hidden']
-    const [command, ...rest] = [...confinement.prefix({ work, readOnly: [] }), ...test]
-    return spawnSync(command!, rest, { cwd: work, env: scrubbedEnvironment(work), timeout: 20_000 }).status === 0
-  } finally {
-    tryRemoveFolder(dir)
-  }
+  using dir = createTempFolder('probe')
+  const work = join(dir.path, 'work')
+  mkdirSync(work)
+  for (const path of [join(dir.path, 'hidden'), join(work, 'visible')]) writeFileSync(path, '')
+  const test = ['/bin/sh', '-c', 'test -e visible && test ! -e ../hidden']
+  const [command, ...rest] = [...confinement.prefix({ work, readOnly: [] }), ...test]
+  return spawnSync(command!, rest, { cwd: work, env: scrubbedEnvironment(work), timeout: 20_000 }).status === 0
 }
 
 /** A limit that the system refuses is skipped. macOS counts reserved address space as data, so it gets no such limit. */

@@ -1,6 +1,5 @@
 /** Grades the code that `module check` derives from a lab: its starter and the edits of its solution. */
-import { mkdtempSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { judgeTask, publicDraw, type SubjectFactory, type Verdict } from '@peerlab/engine/judging'
 import { bundleLab } from '../../../compiler/labs/bundle.ts'
@@ -12,7 +11,7 @@ import { bundleLoader } from '../../grading/lab/load-bundle.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import type { Status } from '../../grading/report.ts'
 import { projectRoot } from '../../shared/project.ts'
-import { tryRemoveFolder } from '../../shared/remove-folder.ts'
+import { createTempFolder } from '../../shared/temp-folder.ts'
 import { withOrigins, type DerivedFiles } from '../starter/derived-file.ts'
 import { messageWithout } from '../../grading/failure-details.ts'
 
@@ -108,11 +107,7 @@ export async function withLoadedCode<T>(
 
 /** Writes the files to a temporary directory, which is removed after the callback finishes. */
 async function withTempDir<T>(files: FileContents, use: (dir: string) => Promise<T>): Promise<T> {
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-course-'))
-  try {
-    for (const [name, text] of files) writeFileSync(join(dir, name), text)
-    return await use(dir)
-  } finally {
-    tryRemoveFolder(dir)
-  }
+  using dir = createTempFolder('course')
+  for (const [name, text] of files) writeFileSync(join(dir.path, name), text)
+  return await use(dir.path)
 }

@@ -1,9 +1,9 @@
-import { copyFileSync, mkdirSync, mkdtempSync, rmdirSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { copyFileSync, mkdirSync, rmdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix } from 'node:path'
 import { UsageError } from '../../shared/failure.ts'
 import { removeFolder, tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { replacePath } from '../../../shared/replace-path.ts'
+import { createTempFolder } from '../../shared/temp-folder.ts'
 import { planUpdate, type UpdatePlan } from './plan-update.ts'
 import { formatRecord, hashFile, listFiles, recordFile, type SiteRecord } from './site-record.ts'
 
@@ -20,22 +20,18 @@ export interface UpdateOptions {
  * @returns messages about files that were kept
  */
 export async function updateSite({ siteDir, build }: UpdateOptions): Promise<readonly string[]> {
-  const newDir = mkdtempSync(join(tmpdir(), 'peerlab-site-'))
-  try {
-    await build(newDir)
-    const next = new Map(listFiles(newDir).map((path) => [path, hashFile(join(newDir, path))]))
-    const plan = planUpdate(siteDir, next)
-    if (plan.conflicts.length > 0) {
-      throw new UsageError(
-        `The build would overwrite files that you added or edited in ${siteDir}: ${summarize(plan.conflicts)}`,
-        'Nothing was changed. Move or delete these files, then build again.',
-      )
-    }
-    applyPlan(plan, siteDir, newDir, next)
-    return plan.kept.map((path) => `Kept your version of ${path}.`)
-  } finally {
-    tryRemoveFolder(newDir)
+  using newDir = createTempFolder('site')
+  await build(newDir.path)
+  const next = new Map(listFiles(newDir.path).map((path) => [path, hashFile(join(newDir.path, path))]))
+  const plan = planUpdate(siteDir, next)
+  if (plan.conflicts.length > 0) {
+    throw new UsageError(
+      `The build would overwrite files that you added or edited in ${siteDir}: ${summarize(plan.conflicts)}`,
+      'Nothing was changed. Move or delete these files, then build again.',
+    )
   }
+  applyPlan(plan, siteDir, newDir.path, next)
+  return plan.kept.map((path) => `Kept your version of ${path}.`)
 }
 
 /**

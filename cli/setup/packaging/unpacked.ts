@@ -1,10 +1,9 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { createTempFolder } from '../../shared/temp-folder.ts'
 import { readPackedManifest, writeManifest, type PackageManifest } from '../packed-manifest.ts'
 import { projectRoot } from '../../shared/project.ts'
-import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { runNpm } from '../../shared/run-npm.ts'
 
 /**
@@ -16,16 +15,12 @@ export function withUnpacked(
   file: string | undefined,
   work: (folder: string, manifest: PackageManifest) => void,
 ): void {
-  const tempDir = mkdtempSync(join(tmpdir(), 'peerlab-package-'))
-  try {
-    if (file === undefined) runNpm(projectRoot, 'pack', '--pack-destination', tempDir)
-    const input = readFileSync(file ?? join(tempDir, readdirSync(tempDir)[0]!))
-    const folder = join(tempDir, 'package')
-    execFileSync('tar', ['-xzf', '-'], { cwd: tempDir, input })
-    const manifest = readPackedManifest(folder)
-    writeManifest(folder, manifest)
-    work(folder, manifest)
-  } finally {
-    tryRemoveFolder(tempDir)
-  }
+  using tempDir = createTempFolder('package')
+  if (file === undefined) runNpm(projectRoot, 'pack', '--pack-destination', tempDir.path)
+  const input = readFileSync(file ?? join(tempDir.path, readdirSync(tempDir.path)[0]!))
+  const folder = join(tempDir.path, 'package')
+  execFileSync('tar', ['-xzf', '-'], { cwd: tempDir.path, input })
+  const manifest = readPackedManifest(folder)
+  writeManifest(folder, manifest)
+  work(folder, manifest)
 }

@@ -1,5 +1,4 @@
-import { existsSync, mkdtempSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { includesMessageBoard, messageBoard } from '../../../course/labs/message-board.ts'
@@ -9,10 +8,10 @@ import { contractFile } from '../../grading/programs/programs.ts'
 import { contentId, type FileHistory } from '../../labs/workspace/sync-files.ts'
 import { workspaceFiles } from '../../labs/workspace/workspace-files.ts'
 import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
+import { createTempFolder } from '../../shared/temp-folder.ts'
 import { readPackedManifest, writeManifest } from '../packed-manifest.ts'
 import { treeSettings } from '../../shared/npm-environment.js'
 import { projectRoot } from '../../shared/project.ts'
-import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { npmPack } from '../../shared/run-npm.ts'
 import { removeAnswers } from '../../labs/withhold-answers.ts'
 
@@ -66,16 +65,12 @@ export function packForStudents(
   ]
   const project = includesMessageBoard(manifests) ? [] : [messageBoard.dir]
   const excluded = [...solutions, ...otherLabPaths, ...project].map((path) => join(projectRoot, path))
-  const dir = mkdtempSync(join(tmpdir(), 'peerlab-class-'))
-  try {
-    const copy = join(dir, 'package')
-    copyDirectory(projectRoot, copy, { filter: (path) => path !== keyFile && !excluded.includes(path) })
-    if (!answers) removeAnswers(copy)
-    writeManifest(copy, readPackedManifest(copy))
-    return npmPack(copy)
-  } finally {
-    tryRemoveFolder(dir)
-  }
+  using dir = createTempFolder('class')
+  const copy = join(dir.path, 'package')
+  copyDirectory(projectRoot, copy, { filter: (path) => path !== keyFile && !excluded.includes(path) })
+  if (!answers) removeAnswers(copy)
+  writeManifest(copy, readPackedManifest(copy))
+  return npmPack(copy)
 }
 
 export function isTarball(path: string): boolean {

@@ -1,13 +1,13 @@
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
-import { constants, setPriority, tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { constants, setPriority } from 'node:os'
 import { dirname, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import type { ArenaPlayer } from '../../../stage/labs/session-arena.ts'
 import { killGroup, spawnGroup } from '../../grading/sandbox/process-group.ts'
 import { workspaceRoot } from '../../shared/project.ts'
-import { tryRemoveFolder } from '../../shared/remove-folder.ts'
 import { safeFileName } from '../../../course/labs/submission/helper-files.ts'
+import { createTempFolder } from '../../shared/temp-folder.ts'
 import { attackerFile } from './players.ts'
 import { isStarterText } from '../../grading/lab/is-starter-text.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
@@ -26,14 +26,10 @@ export async function playAudienceSubmissions(
   seeds: number,
   signal?: AbortSignal,
 ): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'peerlab-arena-'))
-  try {
-    const folders = players.map((player, i) => writePlayer(lab, player, join(folder, String(i))))
-    const files = folders.length === 0 ? ['--only-bots'] : folders
-    return await runCli(['arena', lab, '--json', '--seeds', `1..${seeds}`, ...files], signal)
-  } finally {
-    tryRemoveFolder(folder)
-  }
+  using folder = createTempFolder('arena')
+  const folders = players.map((player, i) => writePlayer(lab, player, join(folder.path, String(i))))
+  const files = folders.length === 0 ? ['--only-bots'] : folders
+  return await runCli(['arena', lab, '--json', '--seeds', `1..${seeds}`, ...files], signal)
 }
 
 /** Names the directory after the player, replacing any characters that aren't valid in a filename. */

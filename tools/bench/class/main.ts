@@ -6,13 +6,13 @@
  *     npm run bench -- class --students 20   set the class size
  */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { strToU8, zipSync } from 'fflate'
 import { planGrading } from '../../../cli/class/plan-grading.ts'
+import { createTempFolder } from '../../../cli/shared/temp-folder.ts'
 
 interface Result {
   readonly form: 'folders' | 'archive'
@@ -44,35 +44,31 @@ else {
 }
 
 function measureAll(): void {
-  const tempDir = mkdtempSync(join(tmpdir(), 'peerlab-bench-class-'))
-  try {
-    const ids = Array.from({ length: students }, (_, i) => `student-${i}`)
-    writeFileSync(join(tempDir, 'roster.csv'), `id\n${ids.join('\n')}\n`)
-    const results = (['folders', 'archive'] as const).map((form): Result => {
-      const submissions = join(tempDir, form)
-      const files = ids.flatMap((id) => generateFiles(id, filesPerStudent[form]))
-      if (form === 'folders') for (const [path, text] of files) write(join(submissions, path), text)
-      else
-        write(
-          join(submissions, 'all.zip'),
-          zipSync(Object.fromEntries(files.map(([path, text]) => [path, strToU8(text)]))),
-        )
-      // Use a separate process to isolate the memory measurement.
-      const script = fileURLToPath(import.meta.url)
-      const output = execFileSync(process.execPath, [script, '--read', submissions], { encoding: 'utf8' })
-      const result = {
-        form,
-        students,
-        files: files.length,
-        ...(JSON.parse(output) as Pick<Result, 'seconds' | 'rssBytes'>),
-      }
-      if (!values.json) console.log(formatResult(result))
-      return result
-    })
-    if (values.json) console.log(JSON.stringify(results, null, 2))
-  } finally {
-    rmSync(tempDir, { recursive: true, force: true })
-  }
+  using tempDir = createTempFolder('bench-class')
+  const ids = Array.from({ length: students }, (_, i) => `student-${i}`)
+  writeFileSync(join(tempDir.path, 'roster.csv'), `id\n${ids.join('\n')}\n`)
+  const results = (['folders', 'archive'] as const).map((form): Result => {
+    const submissions = join(tempDir.path, form)
+    const files = ids.flatMap((id) => generateFiles(id, filesPerStudent[form]))
+    if (form === 'folders') for (const [path, text] of files) write(join(submissions, path), text)
+    else
+      write(
+        join(submissions, 'all.zip'),
+        zipSync(Object.fromEntries(files.map(([path, text]) => [path, strToU8(text)]))),
+      )
+    // Use a separate process to isolate the memory measurement.
+    const script = fileURLToPath(import.meta.url)
+    const output = execFileSync(process.execPath, [script, '--read', submissions], { encoding: 'utf8' })
+    const result = {
+      form,
+      students,
+      files: files.length,
+      ...(JSON.parse(output) as Pick<Result, 'seconds' | 'rssBytes'>),
+    }
+    if (!values.json) console.log(formatResult(result))
+    return result
+  })
+  if (values.json) console.log(JSON.stringify(results, null, 2))
 }
 
 /** Generates one lab file at its usual path, plus filler files in directories of 50. */

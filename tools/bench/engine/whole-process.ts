@@ -9,14 +9,12 @@
  * way as the CLI.
  */
 import { execFileSync, execSync } from 'node:child_process'
-import { mkdtempSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { buildSync } from 'esbuild'
 import { median } from '@peerlab/engine/measures'
-import { removeFolder } from '../../../cli/shared/remove-folder.ts'
+import { createTempFolder } from '../../../cli/shared/temp-folder.ts'
 
 const { values } = parseArgs({
   options: {
@@ -36,31 +34,27 @@ else {
 }
 
 function measure(): void {
-  const tempDir = mkdtempSync(join(tmpdir(), 'peerlab-bench-'))
-  try {
-    const program = join(tempDir, 'averaging.mjs')
-    buildSync({
-      entryPoints: [fileURLToPath(new URL('averaging-process.ts', import.meta.url))],
-      outfile: program,
-      bundle: true,
-      format: 'esm',
-      platform: 'node',
-    })
-    const peerlabTimes: number[] = []
-    const otherTimes: number[] = []
-    for (let i = 0; i < Number(runs); i++) {
-      peerlabTimes.push(timeSeconds(() => execFileSync(process.execPath, [program, nodes])))
-      if (beside !== undefined)
-        otherTimes.push(timeSeconds(() => execSync(beside, { stdio: ['ignore', 'ignore', 'pipe'] })))
-    }
-    console.log(`${nodes} nodes: ${median(peerlabTimes).toFixed(2)} s`)
-    if (beside === undefined) return
-    console.log(
-      `other command: ${median(otherTimes).toFixed(2)} s, ${(median(otherTimes) / median(peerlabTimes)).toFixed(2)} times as long`,
-    )
-  } finally {
-    removeFolder(tempDir)
+  using tempDir = createTempFolder('bench')
+  const program = join(tempDir.path, 'averaging.mjs')
+  buildSync({
+    entryPoints: [fileURLToPath(new URL('averaging-process.ts', import.meta.url))],
+    outfile: program,
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+  })
+  const peerlabTimes: number[] = []
+  const otherTimes: number[] = []
+  for (let i = 0; i < Number(runs); i++) {
+    peerlabTimes.push(timeSeconds(() => execFileSync(process.execPath, [program, nodes])))
+    if (beside !== undefined)
+      otherTimes.push(timeSeconds(() => execSync(beside, { stdio: ['ignore', 'ignore', 'pipe'] })))
   }
+  console.log(`${nodes} nodes: ${median(peerlabTimes).toFixed(2)} s`)
+  if (beside === undefined) return
+  console.log(
+    `other command: ${median(otherTimes).toFixed(2)} s, ${(median(otherTimes) / median(peerlabTimes)).toFixed(2)} times as long`,
+  )
 }
 
 function timeSeconds(work: () => void): number {
