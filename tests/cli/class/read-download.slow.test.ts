@@ -8,15 +8,13 @@ import { routeDownload } from '../../../cli/class/flags/route-download.ts'
 import { buildTerm } from '../../../cli/class/term/build-term.ts'
 import { settingsOf } from '../support/class-data.ts'
 import { parseRoster } from '../../../cli/class/roster/roster.ts'
-import { gossip, writeFiles } from '../support/class.ts'
+import { dirWith, gossip } from '../support/class.ts'
 import { gossipWith, graded } from '../support/graded-class.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
 
 const next = { ...gossip, id: 'next', files: ['next.ts'], exports: ['Next'] }
 
 async function collect(files: string[] | Record<string, string>, roster?: string, more: Partial<DownloadOptions> = {}) {
-  const folder = createTempDir()
-  writeFiles(folder, Array.isArray(files) ? Object.fromEntries(files.map((path) => [path, path])) : files)
+  const folder = dirWith(Array.isArray(files) ? Object.fromEntries(files.map((path) => [path, path])) : files)
   const download = await readDownload(folder, {
     ...{ manifests: [gossip, next], labsSpecified: false, due: null, late: null, zone: undefined },
     ...{ roster: roster === undefined ? undefined : parseRoster(roster, 'a.csv'), ...more },

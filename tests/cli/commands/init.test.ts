@@ -16,7 +16,7 @@ import { projectRoot } from '../../../cli/shared/project.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 import { normalizePaths } from '../../support/transcript.ts'
 import slides from '../../../slides/package.json' with { type: 'json' }
-import { filesOf, gossip, writeFiles } from '../support/class.ts'
+import { dirWith, filesOf, gossip, writeFiles } from '../support/class.ts'
 import { cliErrorOf, restoreAfterEach } from '../support/fakes.ts'
 import { terminal } from '../support/terminal.ts'
 import { beginWithLabs, inWorkspace, runCli, workspace } from '../support/workspace.ts'
@@ -62,8 +62,7 @@ describe('a new module', () => {
     ['a--b', 'module new a-b'],
     ['2nd', 'module new relays'],
   ])('a new module can\'t be named "%s"', async (name, expected) => {
-    const folder = createTempDir()
-    writeFiles(folder, { 'scenarios/taken.ts': '' })
+    const folder = dirWith({ 'scenarios/taken.ts': '' })
     writeFiles(workspace, { 'labs/mine/manifest.json': '{ "id": "mine" }' })
     const error = await cliErrorOf(() => initModule(terminal(), folder, name))
     expect(error[0]).toBe('2')
@@ -120,8 +119,7 @@ describe("a module's package.json", () => {
   })
 
   test("an existing package.json isn't overwritten if it's invalid JSON", async () => {
-    const folder = createTempDir()
-    writeFiles(folder, { 'package.json': '{' })
+    const folder = dirWith({ 'package.json': '{' })
     expect(await cliErrorOf(() => writeModulePackage(folder, 'a'))).toMatch(/^3 Can't read .*package\.json/)
   })
 })

@@ -2,8 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import type { BundleMessage, BundleRequest } from '../../../cli/grading/bundle-process.ts'
 import { stepCounterName } from '../../../compiler/runtime/step-name.ts'
-import { writeFiles } from '../support/class.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
+import { dirWith } from '../support/class.ts'
 
 // Intercept the listener, because this process's real IPC messages belong to the test runner.
 const on = vi.spyOn(process, 'on').mockReturnValue(process)
@@ -12,8 +11,7 @@ const onRequest = on.mock.calls.find(([event]) => event === 'message')![1] as (r
 on.mockRestore()
 
 async function bundle(source: string, isCounted: boolean): Promise<BundleMessage> {
-  const dir = createTempDir()
-  writeFiles(dir, { 'a.ts': source, 'x/@noble/own.ts': 'export function own() {}' })
+  const dir = dirWith({ 'a.ts': source, 'x/@noble/own.ts': 'export function own() {}' })
   const send = Reflect.get(process, 'send')
   const messages: BundleMessage[] = []
   await new Promise<void>((resolve) => {

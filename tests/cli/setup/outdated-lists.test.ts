@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findOutdatedLists } from '../../../cli/setup/outdated-lists.ts'
-import { filesOf, writeFiles } from '../support/class.ts'
+import { dirWith, filesOf, writeFiles } from '../support/class.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
 describe('findOutdatedLists', () => {
@@ -9,8 +9,7 @@ describe('findOutdatedLists', () => {
     pairs.map((pair) => pair.replace(/(.*) (.*)/, "import { $1 } from './$2'\n")).join('')
 
   test('adds each new protocol, scenario, and deck once, and keeps the decks in directory order', () => {
-    const root = createTempDir()
-    writeFiles(root, {
+    const root = dirWith({
       'engine/protocols/index.ts': "export * from './old.ts'\n",
       'engine/protocols/old.ts': 'export class Old implements Protocol {}',
       'engine/protocols/ring.ts': '// A ring.\nexport class Ring<M> extends Base implements Protocol<M> {}',

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { addCommand, npmInstall } from '../../../cli/shared/add-command.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
-import { writeFiles } from '../support/class.ts'
+import { dirWith } from '../support/class.ts'
 
 test.each([
   [[], `${npmInstall} --save-dev --save-exact a@1`],
@@ -14,8 +14,7 @@ test.each([
   [['package.json', 'yarn.lock', 'app/package-lock.json'], `${npmInstall} --save-dev --save-exact a@1`],
   [['app/pnpm-lock.yaml', 'app/package-lock.json'], 'pnpm add --ignore-scripts --save-dev --save-exact a@1'],
 ])('uses the package manager of the nearest project among %j', (lockFiles, command) => {
-  const dir = createTempDir()
-  writeFiles(dir, Object.fromEntries(lockFiles.map((file) => [file, ''])))
+  const dir = dirWith(Object.fromEntries(lockFiles.map((file) => [file, ''])))
   expect(addCommand(join(dir, 'app'), { a: '1' })).toBe(command)
 })
 

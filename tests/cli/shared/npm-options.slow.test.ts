@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
-import { writeFiles } from '../support/class.ts'
+import { dirWith } from '../support/class.ts'
 
 /** Each script has an invalid option, so a command that continues prints one of the errors below, and does no work. */
 const scripts = {
@@ -20,9 +19,7 @@ const buildError = [invalidUrl, 'Use an HTTP or HTTPS URL, such as --site-url ht
 const gradeError = ['Error: --student is empty.', "Use the student's ID from your roster."]
 
 function createProject(npmrc = ''): string {
-  const dir = createTempDir()
-  writeFiles(dir, { 'package.json': JSON.stringify({ scripts }), '.npmrc': npmrc })
-  return dir
+  return dirWith({ 'package.json': JSON.stringify({ scripts }), '.npmrc': npmrc })
 }
 
 /** Runs the real npm, and returns the lines of stderr. */

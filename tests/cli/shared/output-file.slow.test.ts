@@ -2,13 +2,11 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { hasDirectorySuffix } from '../../../cli/shared/output-file.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
-import { writeFiles } from '../support/class.ts'
+import { dirWith } from '../support/class.ts'
 import { expectCommands } from '../support/commands.ts'
 
 test('refuses a directory path for a file to create, and writes nothing', async () => {
-  const dir = createTempDir()
-  writeFiles(dir, { 'notes/config.json': '', old: 'short' })
+  const dir = dirWith({ 'notes/config.json': '', old: 'short' })
   await expectCommands(import.meta.dirname, 'output-file.txt', dir)
   expect(readdirSync(dir, { recursive: true, encoding: 'utf8' }).sort()).toEqual([
     'notes',

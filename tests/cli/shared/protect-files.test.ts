@@ -1,10 +1,9 @@
 import { linkSync, symlinkSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { protectUserFiles } from '../../../cli/shared/protect-files.ts'
-import { filesOf, writeFiles } from '../support/class.ts'
+import { dirWith, filesOf, writeFiles } from '../support/class.ts'
 import { restoreAfterEach } from '../support/fakes.ts'
 import { beginWithLabs, runCli } from '../support/workspace.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
 
 restoreAfterEach()
 beginWithLabs('03-gossip')
@@ -22,8 +21,7 @@ const files = {
 }
 
 function enterProject(): string {
-  const dir = createTempDir()
-  writeFiles(dir, files)
+  const dir = dirWith(files)
   process.chdir(dir)
   return dir
 }

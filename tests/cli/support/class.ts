@@ -7,6 +7,7 @@ import { makeReport, type LabReport, type TaskVerdict } from '../../../cli/gradi
 import { findManifest, type Manifest } from '../../../cli/grading/lab/manifest.ts'
 import { Output } from '../../../cli/shared/output.ts'
 import { medals } from '../../../course/labs/challenges.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
 
 export const gossip = findManifest('03-gossip')
 
@@ -16,6 +17,13 @@ export function writeFiles(folder: string, files: { readonly [path: string]: str
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
+}
+
+/** Creates a temporary directory that holds these files. */
+export function dirWith(files: Parameters<typeof writeFiles>[1]): string {
+  const dir = createTempDir()
+  writeFiles(dir, files)
+  return dir
 }
 
 /** Creates a context that captures stdout and stderr in one string. */

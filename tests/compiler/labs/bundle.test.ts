@@ -1,12 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { bundleLab, bundleScript } from '../../../compiler/labs/bundle.ts'
-import { writeFiles } from '../../cli/support/class.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
+import { dirWith } from '../../cli/support/class.ts'
 
 describe.each([bundleScript, bundleLab])('%o', (bundle) => {
   function problemWith(helper: string): Promise<unknown> {
-    const dir = createTempDir()
-    writeFiles(dir, { 'main.ts': "import './helper.cts'", 'helper.cts': helper })
+    const dir = dirWith({ 'main.ts': "import './helper.cts'", 'helper.cts': helper })
     return bundle(dir, 'main.ts').then(
       () => 'none',
       (error: Error) => error.message,

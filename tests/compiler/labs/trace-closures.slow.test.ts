@@ -4,16 +4,14 @@ import { ValueFormatter } from '../../../recording/debugger/format-value.ts'
 import { Tracer } from '../../../recording/debugger/tracer.ts'
 import { compileLab } from '../../support/compile-lab.ts'
 import { loadLab } from '../../../ui/player/lab-files.ts'
-import { writeFiles } from '../../cli/support/class.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
+import { dirWith } from '../../cli/support/class.ts'
 
 async function onPracticeSite(source: string, tracer?: Tracer) {
   return loadLab(await compileLab({ 'lab.ts': source }), {}, tracer)
 }
 
 async function onSlide(source: string, tracer?: Tracer) {
-  const directory = createTempDir()
-  writeFiles(directory, { 'lab.ts': source })
+  const directory = dirWith({ 'lab.ts': source })
   const built = await bundleForSlide(directory, 'lab.ts')
   return loadLab({ ...built, name: 'lab.ts', className: 'Node', source }, {}, tracer)
 }

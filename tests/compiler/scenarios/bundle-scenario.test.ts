@@ -2,14 +2,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
 import { bundleScenario, ScenarioFileError, type BundleTarget } from '../../../compiler/scenarios/bundle-scenario.ts'
-import { writeFiles } from '../../cli/support/class.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
-
-function dirWith(files: { readonly [path: string]: string | Buffer }): string {
-  const folder = createTempDir()
-  writeFiles(folder, files)
-  return folder
-}
+import { dirWith } from '../../cli/support/class.ts'
 
 const bundle = (source: string, target: BundleTarget = 'node') =>
   bundleScenario(join(dirWith({ 'a.ts': source }), 'a.ts'), target)

@@ -3,8 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { digestOfDirectory, readHelpers } from '../../../course/labs/lab-directory.ts'
 import { findOutdated, readDigests } from '../../../course/labs/passes.ts'
-import { writeFiles } from '../../cli/support/class.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
+import { dirWith, writeFiles } from '../../cli/support/class.ts'
 
 const lab = { files: ['a.ts'], tasks: [{ id: 'send' }] }
 const code = {
@@ -16,12 +15,6 @@ const code = {
   'rust/src/b.rs': 'b',
 }
 
-function directoryWith(files) {
-  const dir = createTempDir()
-  writeFiles(dir, files)
-  return dir
-}
-
 test.each([
   ['an unrelated file', 'ts', { 'old.ts': '', 'rust/src/b.rs': '' }, undefined],
   ['line endings and a byte order mark', 'ts', { 'a.ts': `\uFEFF${code['a.ts'].replaceAll('\n', '\r\n')}` }, undefined],
@@ -30,7 +23,7 @@ test.each([
   ['a Rust module', 'rust', { 'rust/src/b.rs': '' }, 'changed'],
   ['TypeScript and build output beside Rust', 'rust', { 'a.ts': '', 'rust/target/a.rs': '' }, undefined],
 ])('after a change to %s, a pass in %s is out of date only if its code was affected', (_, language, edits, reason) => {
-  const dir = directoryWith(code)
+  const dir = dirWith(code)
   const passes = { passed: ['send'], digests: { send: digestOfDirectory(dir, lab, language) } }
   writeFiles(dir, edits)
   expect(findOutdated(lab, passes, () => digestOfDirectory(dir, lab, language))?.reason).toBe(reason)
@@ -43,16 +36,16 @@ test.each([
   ['a number for a digest', { send: 7 }, 'unchecked'],
   ['a list of digests', [], 'unchecked'],
   ['null for its digests', null, 'unchecked'],
-  ["an earlier revision's digest", { send: digestOfDirectory(directoryWith(code), lab) }, 'unchecked'],
+  ["an earlier revision's digest", { send: digestOfDirectory(dirWith(code), lab) }, 'unchecked'],
 ])("progress with %s doesn't say that the code has changed", (_, stored, reason) => {
   const passes = { passed: ['send'], digests: readDigests(['send'], stored) }
-  const digest = digestOfDirectory(directoryWith(code), { ...lab, revision: 2 })
+  const digest = digestOfDirectory(dirWith(code), { ...lab, revision: 2 })
   expect(findOutdated(lab, passes, () => digest)?.reason).toBe(reason)
 })
 
 test.skipIf(process.platform === 'win32')("helpers never include a file outside the lab's directory", () => {
   const main = "import '../secret.ts'\nimport './link.ts'\nimport './b.ts'"
-  const root = directoryWith({ 'secret.ts': 'secret', 'lab/a.ts': main, 'lab/b.ts': 'mine' })
+  const root = dirWith({ 'secret.ts': 'secret', 'lab/a.ts': main, 'lab/b.ts': 'mine' })
   symlinkSync(join(root, 'secret.ts'), join(root, 'lab', 'link.ts'))
   expect(readHelpers(join(root, 'lab'), lab)).toEqual({ 'b.ts': 'mine' })
 })
@@ -60,7 +53,7 @@ test.skipIf(process.platform === 'win32')("helpers never include a file outside 
 test.skipIf(process.platform === 'win32')(
   "a linked helper's imports resolve from where the link points, as in the bundler",
   () => {
-    const dir = directoryWith({ 'a.ts': "import './b.ts'", 'lib/b.ts': "import './c.ts'", 'lib/c.ts': 'needed' })
+    const dir = dirWith({ 'a.ts': "import './b.ts'", 'lib/b.ts': "import './c.ts'", 'lib/c.ts': 'needed' })
     symlinkSync(join(dir, 'lib', 'b.ts'), join(dir, 'b.ts'))
     expect(Object.keys(readHelpers(dir, lab))).toEqual(['b.ts', 'lib/c.ts'])
   },

@@ -4,9 +4,8 @@ import { expect, test, vi } from 'vitest'
 import { bundleLab } from '../../../compiler/labs/bundle.ts'
 import { findProgram } from '../../../course/labs/program.ts'
 import { compileFiles } from '../../support/compile-lab.ts'
-import { writeFiles } from '../../cli/support/class.ts'
+import { dirWith } from '../../cli/support/class.ts'
 import { cases, fc } from '../../support/fast-check.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
 
 /** PATH stands for the specifier, and NAME for a name that's unique in its file. */
 const forms = [
@@ -90,8 +89,7 @@ vi.mock('../../../compiler/labs/lab-file.ts', async (original) => {
 test('finds every file that the bundler reads, and the page rejects only what the bundler rejects', async () => {
   await fc.assert(
     fc.property(programs, async (files) => {
-      const dir = createTempDir()
-      writeFiles(dir, files)
+      const dir = dirWith(files)
       bundlerReads.length = 0
       const problem = await bundleLab(dir, 'main.ts').then(() => '', String)
 

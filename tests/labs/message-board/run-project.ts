@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { readFileSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
 import type { JsonTestResults } from 'vitest/node'
 import { messageBoardFiles } from '../../../cli/labs/workspace/message-board-files.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { messageBoard } from '../../../course/labs/message-board.ts'
 import type { Edit } from '../../../solutions/message-board/mistakes.ts'
-import { createTempDir } from '../../support/temp-dir.ts'
+import { dirWith } from '../../cli/support/class.ts'
 
 export const boardFile = 'src/board.ts'
 export const puzzlesFile = 'test/puzzles/why-wont-it-connect.test.ts'
@@ -26,11 +26,7 @@ export function applyEdits(source: string, edits: readonly Edit[]): string {
 
 /** Copies the project out of the repository, with these files replaced. It borrows the repository's dependencies. */
 export function copyBoard(replaced: { readonly [file: string]: string } = {}): string {
-  const dir = createTempDir()
-  for (const [file, text] of Object.entries({ ...starterFiles, ...replaced })) {
-    mkdirSync(dirname(join(dir, file)), { recursive: true })
-    writeFileSync(join(dir, file), text)
-  }
+  const dir = dirWith({ ...starterFiles, ...replaced })
   symlinkSync(join(projectRoot, 'node_modules'), join(dir, 'node_modules'), 'junction')
   return dir
 }

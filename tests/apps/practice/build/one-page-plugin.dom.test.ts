@@ -4,9 +4,8 @@ import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
 import type { Manifest } from '../../../../course/labs/manifest.ts'
 import { onePagePlugin } from '../../../../apps/practice/build/one-page-plugin.ts'
 import { readmePlugin, renderReadme } from '../../../../ui/labs/code/readme-plugin.ts'
-import { writeFiles } from '../../../cli/support/class.ts'
+import { dirWith } from '../../../cli/support/class.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
-import { createTempDir } from '../../../support/temp-dir.ts'
 
 const defaultOf = (code: string | undefined): unknown => JSON.parse(code!.replace('export default ', ''))
 
@@ -70,8 +69,7 @@ test('bundles the starter for every lab file, and fails the build if one is miss
 })
 
 test("embeds a README's images, and turns links to its data into downloads", () => {
-  const root = createTempDir()
-  writeFiles(root, {
+  const root = dirWith({
     'labs/a/my figure.svg': 'svg',
     'labs/a/README.md': '![](<my figure.svg>) [peers](peers.csv)',
     'labs/a/peers.csv': 'csv',

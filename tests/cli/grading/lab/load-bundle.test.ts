@@ -5,15 +5,13 @@ import { expect, test } from 'vitest'
 import { bundleLab, bundleScript } from '../../../../compiler/labs/bundle.ts'
 import { LabProblem, readLabFile } from '../../../../compiler/labs/lab-file.ts'
 import { bundleLoader } from '../../../../cli/grading/lab/load-bundle.ts'
-import { writeFiles } from '../../support/class.ts'
-import { createTempDir } from '../../../support/temp-dir.ts'
+import { dirWith, writeFiles } from '../../support/class.ts'
 
 type Files = { readonly [path: string]: string }
 
 /** Creates a lab directory whose parent contains a file that the lab must not import. */
 function labWith(files: Files): string {
-  const parent = createTempDir()
-  writeFiles(parent, { 'outside.ts': 'export default 0', 'lab/.keep': '' })
+  const parent = dirWith({ 'outside.ts': 'export default 0', 'lab/.keep': '' })
   writeFiles(join(parent, 'lab'), files)
   return join(parent, 'lab')
 }

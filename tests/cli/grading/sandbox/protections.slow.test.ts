@@ -3,15 +3,14 @@ import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { bundleOnce } from '../../../../cli/grading/bundler.ts'
 import { findProtections } from '../../../../cli/grading/sandbox/protections.ts'
-import { writeFiles } from '../../support/class.ts'
+import { dirWith } from '../../support/class.ts'
 import { restoreAfterEach } from '../../support/fakes.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 
 test("confined processes don't load a debugger from NODE_OPTIONS", async () => {
-  const dir = createTempDir()
-  writeFiles(dir, { 'debugger.cjs': 'process.exit(1)', 'lab.ts': 'export const a = 1' })
+  const dir = dirWith({ 'debugger.cjs': 'process.exit(1)', 'lab.ts': 'export const a = 1' })
   const expected = findProtections()
   vi.stubEnv('NODE_OPTIONS', `--require ${JSON.stringify(join(dir, 'debugger.cjs'))}`)
   expect(findProtections()).toEqual(expected)

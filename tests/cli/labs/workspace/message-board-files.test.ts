@@ -15,7 +15,7 @@ import { messageBoard } from '../../../../course/labs/message-board.ts'
 import { blobId } from '../../../../course/labs/starter.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 import lock from '../../../../package-lock.json' with { type: 'json' }
-import { writeFiles } from '../../support/class.ts'
+import { dirWith } from '../../support/class.ts'
 import { cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
 
 restoreAfterEach()
@@ -24,9 +24,7 @@ const originals = Object.fromEntries(messageBoardFiles())
 const board = 'labs/message-board/src/board.ts'
 
 function copyWith(files: { readonly [path: string]: string } = {}): string {
-  const dir = createTempDir()
-  writeFiles(dir, { ...originals, ...files })
-  return dir
+  return dirWith({ ...originals, ...files })
 }
 
 test.each(Object.entries(boardStarters))('the blob ID of %s is up to date', (file, id) => {

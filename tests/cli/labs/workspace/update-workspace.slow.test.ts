@@ -11,7 +11,7 @@ import { findManifest, readManifests } from '../../../../cli/grading/lab/manifes
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { checkStarters } from '../../../../cli/setup/packaging/check-starters.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
-import { filesOf, gossip, writeFiles } from '../../support/class.ts'
+import { dirWith, filesOf, gossip, writeFiles } from '../../support/class.ts'
 import { restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
@@ -31,8 +31,7 @@ const old = { [readme]: 'Old task\n', [starter]: '// old starter\n' }
 
 /** A workspace that received the old files, after the student's edits. */
 function oldWorkspace(edits: { readonly [path: string]: string } = {}, historyFile = '.peerlab/files.json'): string {
-  const dir = createTempDir()
-  writeFiles(dir, { ...old, ...edits })
+  const dir = dirWith({ ...old, ...edits })
   writeHistory(join(dir, historyFile), new Map(Object.entries(old).map(([path, text]) => [path, [contentId(text)]])))
   return dir
 }

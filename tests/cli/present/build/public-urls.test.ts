@@ -4,15 +4,13 @@ import { expect, test } from 'vitest'
 import { footerHtml } from '../../../../apps/book/footer.ts'
 import { addPublicUrls, checkPublicUrls, type PublicUrls } from '../../../../cli/present/build/public-urls.ts'
 import { withHead } from '../../../../shared/page-head.ts'
-import { writeFiles } from '../../support/class.ts'
-import { createTempDir } from '../../../support/temp-dir.ts'
+import { dirWith } from '../../support/class.ts'
 
 const page = (root: string) =>
   withHead(`<title></title>${footerHtml}`, { title: 'A', description: 'B', imageUrl: `${root}read/a.png` })
 
 function publish(urls: PublicUrls): (path: string) => string {
-  const dir = createTempDir()
-  writeFiles(dir, {
+  const dir = dirWith({
     '404.html': '<base href="/">',
     'index.html': page('../'),
     'read/index.html': page('../'),

@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
 import { publishStarters } from '../../../../cli/present/build/publish-starters.ts'
 import { blobId } from '../../../../course/labs/starter.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
+import { writeFiles } from '../../support/class.ts'
 
 const starters = { 'node.ts': "export { text } from './helper.ts'\n", 'helper.ts': "export const text = 'starter'\n" }
 const solved = "export const text = 'solved'\n"
@@ -13,10 +14,7 @@ let root: string
 const published = (): string => readFileSync(join(root, 'site', 'lab-code', 'one.json'), 'utf8')
 const publish = (workspace = root): Promise<readonly string[]> => publishStarters(join(root, 'site'), root, workspace)
 
-function write(path: string, text: string): void {
-  mkdirSync(dirname(join(root, path)), { recursive: true })
-  writeFileSync(join(root, path), text)
-}
+const write = (path: string, text: string): void => writeFiles(root, { [path]: text })
 
 beforeEach(() => {
   root = createTempDir()

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
-import { writeFiles } from '../../support/class.ts'
+import { dirWith } from '../../support/class.ts'
 import { expectCommands } from '../../support/commands.ts'
 import { builtInPlans } from '../../../../cli/present/plan/find-plan.ts'
 import { call } from '../../support/peerlab.ts'
-import { createTempDir } from '../../../support/temp-dir.ts'
 
 const meetup = `title: Gossip night
 starts: 18:30
@@ -22,8 +21,7 @@ agenda:
 `
 
 test('the plan commands print a timetable with its warnings, and copy a built-in plan', async () => {
-  const dir = createTempDir()
-  writeFiles(dir, {
+  const dir = dirWith({
     'meetup.yaml': meetup,
     'welcome.md': '# Welcome\n\n---\nminutes: 2\n---\n\n# Our sponsors',
     'short.yaml': 'minutes: 9\nagenda: [break: 5]',

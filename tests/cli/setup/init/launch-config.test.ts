@@ -11,7 +11,7 @@ import {
   vitestSettings,
 } from '../../../../cli/setup/init/launch-config.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
-import { writeFiles } from '../../support/class.ts'
+import { dirWith } from '../../support/class.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
 const ours = launchConfigurations(projectRoot).map(({ name }) => name)
@@ -58,8 +58,7 @@ test("the repository's own launch.json is up to date", () => {
 })
 
 test("adds the missing Vitest settings once, and keeps the user's own values, comments, and configuration", () => {
-  const dir = createTempDir()
-  writeFiles(dir, { [settingsFile]: '{\n  "vitest.debugExclude": [] // mine\n}', 'vite.config.js': '' })
+  const dir = dirWith({ [settingsFile]: '{\n  "vitest.debugExclude": [] // mine\n}', 'vite.config.js': '' })
   expect([addVitestSettings(dir, true), addVitestSettings(dir, true)]).toEqual(['added', 'unchanged'])
   expect(readFileSync(join(dir, settingsFile), 'utf8')).toBe(`{
   "vitest.debugExclude": [],

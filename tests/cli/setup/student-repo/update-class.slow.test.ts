@@ -14,7 +14,7 @@ import {
 import { contentId } from '../../../../cli/labs/workspace/sync-files.ts'
 import { labFiles } from '../../../../cli/labs/workspace/workspace-files.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
-import { filesOf, gossip, writeFiles } from '../../support/class.ts'
+import { dirWith, filesOf, gossip, writeFiles } from '../../support/class.ts'
 import { restoreAfterEach } from '../../support/fakes.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
@@ -41,8 +41,7 @@ const git = (cwd: string, ...args: readonly string[]): string =>
 
 /** A repository as earlier releases created it: one commit, and no history file. */
 function releasedRepository(files = weekOne): string {
-  const dir = createTempDir()
-  writeFiles(dir, files)
+  const dir = dirWith(files)
   createRepository(dir)
   return dir
 }

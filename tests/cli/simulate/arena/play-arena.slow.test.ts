@@ -16,7 +16,7 @@ import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
 import { Sandbox } from '../../../../cli/grading/sandbox/sandbox.ts'
 import { bundleScript } from '../../../../compiler/labs/bundle.ts'
 import type { LabScript } from '../../../../compiler/labs/lab-script.ts'
-import { writeFiles } from '../../support/class.ts'
+import { dirWith, writeFiles } from '../../support/class.ts'
 import { fakeThreads, restoreAfterEach } from '../../support/fakes.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
@@ -28,8 +28,7 @@ restoreAfterEach()
 function useGame(together = true): void {
   const role = (id: string): string =>
     `{ id: '${id}', class: '${id}', title: '${id}', score: { better: 'more' }, facts: [] }`
-  const folder = createTempDir()
-  writeFiles(folder, {
+  const folder = dirWith({
     'game.mjs': `export const game = {
       lab: 'tiny', title: 'Tiny', rule: 'Score.', limits: 'None.', roles: [${role('Peer')}, ${role('Thief')}],
       ${together ? "together: { label: 'all' }," : ''}

@@ -12,7 +12,7 @@ import { withBotOrigins, writeBots } from '../../../../cli/simulate/arena/bots.t
 import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
 import { protections } from '../../../../cli/grading/sandbox/protections.ts'
 import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
-import { filesOf, gossip, writeFiles } from '../../support/class.ts'
+import { dirWith, filesOf, gossip, writeFiles } from '../../support/class.ts'
 import { fakeProcesses, fakeThreads, cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, runCli, workspace } from '../../support/workspace.ts'
@@ -84,8 +84,7 @@ describe('peerlab arena', () => {
 
   test('reports an excluded submission on stderr, so that --json stays valid', async () => {
     fakeArena()
-    const folder = createTempDir()
-    writeFiles(folder, { 'ann/src/gossip (1).ts': 'a', 'bob/report.pdf': '' })
+    const folder = dirWith({ 'ann/src/gossip (1).ts': 'a', 'bob/report.pdf': '' })
     process.chdir(folder)
     const { out, err } = await runCli('arena gossip . --no-bots --json --seeds 1')
     expect((JSON.parse(out) as ArenaResult).tables[0]!.rows.map(({ name }) => name)).toEqual(['ann'])
@@ -94,8 +93,7 @@ describe('peerlab arena', () => {
 
   test('--out replaces an earlier arena page but refuses to overwrite any other file', async () => {
     fakeArena()
-    const folder = createTempDir()
-    writeFiles(folder, { 'notes.html': '<!doctype html>mine', 'old.html': await renderArenaPage(resultWith()) })
+    const folder = dirWith({ 'notes.html': '<!doctype html>mine', 'old.html': await renderArenaPage(resultWith()) })
     const play = (page: string) =>
       runArena(terminal(), { lab: 'gossip', files: [], seeds: '1', bots: false, out: join(folder, page) })
     expect(await cliErrorOf(() => play('notes.html'))).toMatch(/^2 .*isn't an arena page/)

@@ -8,10 +8,9 @@ import { printSummary } from '../../../../cli/simulate/run/summary.ts'
 import { printUnreachedNodes } from '../../../../cli/simulate/run/why.ts'
 import { restoreAfterEach, withClock } from '../../support/fakes.ts'
 import { terminal, type TerminalOptions } from '../../support/terminal.ts'
-import { writeFiles } from '../../support/class.ts'
+import { dirWith } from '../../support/class.ts'
 import { expectCommands } from '../../support/commands.ts'
 import { call } from '../../support/peerlab.ts'
-import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 
@@ -149,8 +148,7 @@ describe('the list of unreached nodes', () => {
 })
 
 test.each(['run.txt', 'run-errors.txt'])('"peerlab run" prints what %s shows', async (name) => {
-  const dir = createTempDir()
-  writeFiles(dir, { 'my net.csv': 'from,to,latency\na,b,10\nb,c,20\nc,d,\na,a,1\n', 'ring.ts': '' })
+  const dir = dirWith({ 'my net.csv': 'from,to,latency\na,b,10\nb,c,20\nc,d,\na,a,1\n', 'ring.ts': '' })
   await expectCommands(import.meta.dirname, name, dir)
 })
 
