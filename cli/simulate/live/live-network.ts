@@ -1,15 +1,13 @@
 import { once } from 'node:events'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { noise } from '@libp2p/noise'
-import { yamux } from '@libp2p/yamux'
 import type { Connection, Stream } from '@libp2p/interface'
-import { tcp } from '@libp2p/tcp'
 import type { Message, Wire, WirePacket } from '@peerlab/engine'
 import { createLibp2p, type Libp2p } from 'libp2p'
 import { frameBody, decodeMessage, encodeFrame, FrameReader, MalformedFrame } from '../../../network/wire/codec.ts'
 import type { LiveClock } from './live-clock.ts'
 import { LiveTimers } from './live-timers.ts'
 import { Outbox, type OutgoingPacket } from './outbox.ts'
+import { transportOptions } from './transport-options.ts'
 
 /** The protocol ID for our streams. Each stream carries {@link encodeFrame} frames in one direction. */
 export const liveProtocolId = '/peerlab/message/1.0.0'
@@ -169,10 +167,7 @@ export class LiveNetwork implements Wire {
   async #listen(index: number): Promise<void> {
     const node = await createLibp2p({
       start: false,
-      addresses: { listen: ['/ip4/127.0.0.1/tcp/0'] },
-      transports: [tcp()],
-      connectionEncrypters: [noise()],
-      streamMuxers: [yamux()],
+      ...transportOptions(),
       connectionManager: {
         // The default limits protect against untrusted peers, but here every peer shares one process and one address.
         maxConnections: 2 * this.#nodes.length,

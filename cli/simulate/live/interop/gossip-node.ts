@@ -5,9 +5,9 @@ import { lpStream, type LengthPrefixedStream } from '@libp2p/utils'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import type { Data, Message, SubstituteProtocol } from '@peerlab/engine'
 import { createLibp2p, type Libp2p } from 'libp2p'
+import { transportOptions } from '../transport-options.ts'
 import { messageIdOf, decodeRpc, encodeRpc, subscribeRpc, topic, ttl } from './gossipsub-messages.ts'
 import { LabNode } from './lab-node.ts'
-import { transportOptions } from './transport-options.ts'
 
 const meshsubProtocolId = '/meshsub/1.1.0'
 

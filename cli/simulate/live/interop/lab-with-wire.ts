@@ -3,8 +3,8 @@ import { ping } from '@libp2p/ping'
 import { wire } from '@peerlab/engine/protocols'
 import { createLibp2p } from 'libp2p'
 import { printable } from '../../../grading/printable.ts'
+import { transportOptions } from '../transport-options.ts'
 import { interopCheck, pollUntil, type InteropCheck, type InteropContext } from './interop-context.ts'
-import { transportOptions } from './transport-options.ts'
 import { WirePeer } from './wire-peer.ts'
 
 interface Pair {
