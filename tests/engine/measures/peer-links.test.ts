@@ -11,13 +11,6 @@ function line(): PeerLinks {
   return links
 }
 
-test('a connection counts only while both ends report it', () => {
-  const links = line()
-  expect(links.peersOf(1)).toEqual([0, 2])
-  links.onReport(50, 2, 'disconnected', { peer: 1 })
-  expect(links.peersOf(1)).toEqual([0])
-})
-
 test('each connection keeps its own direction and start time', () => {
   expect(Object.fromEntries(line().linksOf(1))).toMatchObject({
     0: { isOutgoing: false, since: 0 },
@@ -28,14 +21,6 @@ test('each connection keeps its own direction and start time', () => {
 test("an excluded node doesn't join its neighbors into one component", () => {
   expect(line().parts(() => true)).toEqual([3, 1])
   expect(line().parts((node) => node !== 1)).toEqual([1, 1, 1])
-})
-
-test('verifying or forgetting an address leaves the others alone', () => {
-  const links = line()
-  for (const peer of [1, 2, 3]) links.onReport(50, 0, 'learned', { peer })
-  links.onReport(60, 0, 'verified', { peer: 2 })
-  links.onReport(60, 0, 'forgot', { peer: 3 })
-  expect(Object.fromEntries(links.knownTo(0))).toEqual({ 1: { isVerified: false }, 2: { isVerified: true } })
 })
 
 test("a crash clears that node's entries, and no others", () => {

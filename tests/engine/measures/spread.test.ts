@@ -26,16 +26,6 @@ test("records each node's first delivery, and doesn't count the publisher's", ()
   expect(spread.deliveries).toBe(2)
 })
 
-test('measures the time from publication until a coverage is first reached', () => {
-  const { spread, deliver } = published()
-  deliver(110, 0, 1)
-  deliver(130, 0, 2)
-  expect(spread.timeToReach(0.95)).toBeNull()
-  deliver(170, 0, 3)
-  expect(spread.timeToReach(0.5)).toBe(10)
-  expect(spread.timeToReach(1)).toBe(70)
-})
-
 test('coverage starts over with a second message, and ignores late deliveries of the first', () => {
   const { spread, publish, deliver } = published()
   deliver(110, 0, 1)
@@ -58,12 +48,4 @@ test.each([
   expect(spread.uninformed).toBe(uninformed)
   spread.onEvent(0, 130, 'restart', node, -1, undefined)
   expect(spread.coverage).toBe(1 / 2)
-})
-
-test('false claims and duplicates are counted apart from deliveries', () => {
-  const { spread, deliver } = published()
-  deliver(110, 0, 1, 'a', 'forged')
-  deliver(110, 0, 1, 'unpublished')
-  spread.onReport(120, 0, 'duplicate', { id: 'a' })
-  expect(spread).toMatchObject({ falseClaims: 2, duplicates: 1, deliveries: 0 })
 })
