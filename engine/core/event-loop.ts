@@ -42,6 +42,9 @@ export interface InterceptedPacket {
 
 const noNode = -1
 
+/** The number of moves in which the clock crosses a pause that lasts from the start of the run. */
+const movesPerPause = 32
+
 /**
  * The private state of a `Simulation`: it takes events from the queue and calls their handlers, and the handlers' hosts
  * call back into it to queue more. It trusts the node numbers and times that `Simulation` has validated.
@@ -109,7 +112,7 @@ export class EventLoop implements HostEnvironment {
         if (this.events >= lastEvent && this.#queue.nextTime <= end) return 'events'
         if (isOver !== undefined && this.#queue.nextTime <= end && isOver()) return 'over'
         if (!this.#queue.pop(end)) break
-        this.clock = this.#queue.time
+        this.moveClock(this.#queue.time)
         this.#dispatch(this.#queue)
       }
     } catch (error) {
@@ -125,11 +128,20 @@ export class EventLoop implements HostEnvironment {
       queue.peek()
       if (!this.#isSkippable(queue)) return false
       queue.pop()
-      this.clock = queue.time
+      this.moveClock(queue.time)
       this.#dispatch(queue)
     }
-    this.clock = end
+    this.moveClock(end)
     return true
+  }
+
+  moveClock(end: Micros): void {
+    const maxStep = Math.ceil(end / movesPerPause)
+    while (this.clock < end) {
+      const next = Math.min(this.clock + maxStep, end)
+      for (const { observer } of this.observers.list) observer.beforeClockMoves?.(toMillis(next))
+      this.clock = next
+    }
   }
 
   schedule(time: Micros, control: Control): void {

@@ -30,6 +30,11 @@ export interface Observer {
   /** Called after an event has been handled, unless its handler threw. */
   afterEvent?(): void
   /**
+   * Called when no more events are due at the current time, just before the clock moves to `time`. The clock crosses a
+   * long pause in several moves, so that a value which depends on the time can be sampled along the way.
+   */
+  beforeClockMoves?(time: Millis): void
+  /**
    * Called when a packet, or a duplicate of one, enters the network.
    *
    * @param arrival the expected arrival time, excluding any queuing at the receiver's downlink or inbox. The packet is

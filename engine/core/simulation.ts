@@ -57,7 +57,7 @@ export class Simulation {
     if (!(maxEvents >= 0)) throw new RangeError(`maxEvents is ${maxEvents}; it must be a non-negative number`)
     const reason = this.#loop.run(end, maxEvents, isOver)
     const reachedEnd = reason === 'time' || reason === 'idle'
-    if (reachedEnd && until !== maxMillis) this.#loop.clock = end
+    if (reachedEnd && until !== maxMillis) this.#loop.moveClock(end)
     return reason
   }
 

@@ -1,5 +1,4 @@
 import type { Data } from '../core/data.ts'
-import type { Observer } from '../core/observer.ts'
 import type { Simulation } from '../core/simulation.ts'
 import type { Millis } from '../core/time.ts'
 import { History } from '../measures/history.ts'
@@ -9,6 +8,12 @@ import { performNodeAction } from './node-actions.ts'
 
 type Values = Readonly<Record<string, number>>
 type Measures = Readonly<Record<string, number | null>>
+
+/**
+ * The time between two samples, as a fraction of the time so far. That's one column of the terminal's chart, and we
+ * sample no more often because a metric may visit every node.
+ */
+const chartResolution = 1 / 60
 
 /** The scenario-specific parts of a {@link World}. `worldOf` supplies the rest. */
 export interface WorldParts extends Pick<World, 'hasOwnStates' | 'overview' | 'history' | 'peers'> {
@@ -54,25 +59,15 @@ export function worldOf(simulation: Simulation, label: string, parts: WorldParts
     ? measures
     : (): Measures => Object.fromEntries(Object.entries(measures).map(([name, value]) => [name, value()]))
   const headline = isCombined ? () => Object.values(measures())[0] : Object.values(measures)[0]
-  const curve = new History()
-  const sampleHeadline = (): void => {
-    const value = parts.measured === undefined ? headline?.() : null
-    if (typeof value === 'number') curve.note(simulation.now, value)
-  }
-  const observer: Observer = {
+  simulation.observe({
     onEvent(_number, _time, kind, node) {
-      if (kind !== 'crash') return
-      onCrash?.(node)
-      sampleHeadline()
+      if (kind === 'crash') onCrash?.(node)
     },
     onReport(time, node, event, detail) {
-      if (!Object.hasOwn(on, event)) return
-      on[event]!(node, detail as never, time)
-      sampleHeadline()
+      if (Object.hasOwn(on, event)) on[event]!(node, detail as never, time)
     },
-  }
-  simulation.observe(observer)
-  sampleHeadline()
+  })
+  const measured = parts.measured ?? chartOf(simulation, () => headline?.())
   const state = (node: number): string =>
     simulation.isUp(node) ? parts.state(node) : (parts.stateWhenDown?.(node) ?? 'down')
   return {
@@ -90,7 +85,7 @@ export function worldOf(simulation: Simulation, label: string, parts: WorldParts
       ...parts.inspect?.(node),
     }),
     curves: (points) => ({
-      measured: { label, points: parts.measured?.(points) ?? curve.points(points, simulation.now, headline?.()) },
+      measured: { label, points: measured(points) },
       formula:
         typeof formula === 'string'
           ? flatCurve(formula, allMetrics()['expected'] ?? null, simulation.now)
@@ -98,6 +93,21 @@ export function worldOf(simulation: Simulation, label: string, parts: WorldParts
     }),
     isOver: () => parts.isOver?.() ?? false,
   }
+}
+
+/** Samples a metric as the clock moves, so it doesn't matter what changes the metric. */
+function chartOf(simulation: Simulation, read: () => number | null | undefined): (points: number) => Curve['points'] {
+  const history = new History()
+  let due = 0
+  simulation.observe({
+    beforeClockMoves(time) {
+      if (time <= due) return
+      due = time + Math.max(1, time * chartResolution)
+      const value = read()
+      if (typeof value === 'number') history.note(simulation.now, value)
+    },
+  })
+  return (points) => history.points(points, simulation.now, read())
 }
 
 function flatCurve(label: string, value: number | null, now: Millis): Curve | null {

@@ -47,7 +47,7 @@ const series = computed((): Series[] => {
   const measured = Array.from(samples?.values[measure] ?? [], (sample, i): Point => [samples!.time[i]!, sample])
   return [
     { points: extendToEnd(formula.value?.points ?? []), tone: 'idle', isDashed: true },
-    { points: extendToEnd(measured), tone: 'good' },
+    { points: extendToEnd(measured), tone: 'good', shape: 'step' },
   ]
 })
 
@@ -60,7 +60,7 @@ function extendToEnd(points: readonly Point[]): readonly Point[] {
 /** The visible width, as a percentage of the chart. `head` is the curve's tip, as a percentage from the top. */
 const visiblePercent = computed(() => (100 * player.playhead.value) / endMs.value)
 const head = computed(() => {
-  const at = player.recording.value?.between(measure, player.playhead.value) ?? null
+  const at = player.recording.value?.measureAt(measure, player.playhead.value) ?? null
   return at === null ? undefined : 100 * (1 - heightAt(at, axis.value))
 })
 </script>

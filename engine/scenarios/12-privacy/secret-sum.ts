@@ -4,7 +4,6 @@ import { uniformLatency } from '../../core/latency.ts'
 import { deriveStream } from '../../core/random.ts'
 import { complete } from '../../core/topologies.ts'
 import { fragmentAvailability } from '../../measures/formulas.ts'
-import { History } from '../../measures/history.ts'
 import { SecretSum, type SecretSumMessage } from '../../protocols/secret-sum/index.ts'
 import { defineScenario } from '../../framework/define-scenario.ts'
 import { ratio } from '../shared/ratio.ts'
@@ -90,7 +89,6 @@ export const secretSum = defineScenario({
     /** The members that have reconstructed this round's sum. */
     const membersWithSum = new Set<number>()
     const count = { rounds: 0, lost: 0 }
-    const lostShare = new History()
     let sum: number | null = null
     const displayedMembers = size <= maxDisplayedMembers ? size : 0
     let shares: (number | null)[][] = []
@@ -126,7 +124,6 @@ export const secretSum = defineScenario({
         for (const node of dropouts) simulation.restart(node)
         count.rounds++
         if (membersWithSum.size === 0) count.lost++
-        lostShare.note(simulation.now, count.lost / count.rounds)
         startRound()
       })
     }
@@ -149,7 +146,6 @@ export const secretSum = defineScenario({
         rounds: () => count.rounds,
         messages: () => simulation.packets.sent,
       },
-      measured: (points) => lostShare.points(points, simulation.now),
       state(node) {
         if (membersWithSum.has(node)) return 'knows'
         // All partial sums have arrived by this point in the round.

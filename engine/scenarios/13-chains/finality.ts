@@ -2,7 +2,6 @@ import type { Address } from '../../core/address.ts'
 import { constantLatency } from '../../core/latency.ts'
 import type { Millis } from '../../core/time.ts'
 import { complete } from '../../core/topologies.ts'
-import { History } from '../../measures/history.ts'
 import { epochsToFinality, votingShare } from '../../measures/inactivity-leak.ts'
 import { deposit } from '../../protocols/finality/stake-ledger.ts'
 import { Validator } from '../../protocols/finality/validator.ts'
@@ -128,7 +127,6 @@ function finalityWorld({ parameters: values, simulate }: ScenarioContext<Values>
   }
 
   const snapshots: StakeHistory[number][] = []
-  const voting = new History()
   let nextSnapshotAt = 0
   function takeSnapshot(): StakeHistory[number] {
     const last = size - 1
@@ -143,7 +141,6 @@ function finalityWorld({ parameters: values, simulate }: ScenarioContext<Values>
       if (time < nextSnapshotAt || validators.length < size) return
       nextSnapshotAt = time + Math.max(epochMs, duration / maxSnapshots)
       snapshots.push(takeSnapshot())
-      voting.note(time, sideOf(0).voting)
     },
   })
 
@@ -200,8 +197,6 @@ function finalityWorld({ parameters: values, simulate }: ScenarioContext<Values>
         messages: simulation.packets.sent,
       }
     },
-    /** Measured on node 0's chain. */
-    measured: (points) => voting.points(points, simulation.now),
     formula(points) {
       const count = Math.min(points, 50)
       const span = Math.max(simulation.now - after, 0)

@@ -36,9 +36,8 @@ const series = computed(() =>
     const isCurrent = i === runs.length - 1
     if (!isCurrent && run.recording === runs[i + 1]!.recording) return []
     const points = run.series(metric).map(([time, value]) => [time / extent.value.unitMs, value] as const)
-    return [
-      { label: isolate(run.label ?? ''), points, tone: isCurrent ? tone : 'idle', isDashed: !isCurrent && i % 2 === 1 },
-    ]
+    const isDashed = !isCurrent && i % 2 === 1
+    return [{ label: isolate(run.label ?? ''), points, shape: 'step', tone: isCurrent ? tone : 'idle', isDashed }]
   }),
 )
 </script>

@@ -6,7 +6,6 @@ import { drawKeyPair } from '../../../crypto/signatures.ts'
 import type { Simulation } from '../../../core/simulation.ts'
 import type { Millis } from '../../../core/time.ts'
 import { star } from '../../../core/topologies.ts'
-import { History } from '../../../measures/history.ts'
 import { idToHex } from '../../../protocols/contact.ts'
 import { ManInTheMiddle } from '../../../protocols/secure-channel/man-in-the-middle.ts'
 import { isSealedText } from '../../../protocols/secure-channel/messages.ts'
@@ -110,11 +109,6 @@ export function impostorWorld({ parameters: values, seed, simulate }: ScenarioCo
   /** The latest message for each sender and message counter. */
   const messagesByCounter = new Map<string, ChatMessage>()
   const count = { said: 0, read: 0, passed: 0 }
-  const share = new History()
-  const recordForwarded = (time: Millis): void => {
-    count.passed++
-    share.note(time, count.read / count.passed)
-  }
   const updateMessage = (node: number, number: number, changes: Partial<ChatMessage>): void => {
     const chatMessage = messagesByCounter.get(`${node}/${number}`)
     if (chatMessage !== undefined) Object.assign(chatMessage, changes)
@@ -155,10 +149,10 @@ export function impostorWorld({ parameters: values, seed, simulate }: ScenarioCo
         messagesByCounter.set(`${node}/${detail.count}`, chatMessage)
         if (sentences.length < maxChatMessages) sentences.push(chatMessage)
       },
-      sealed: (_, __, time) => recordForwarded(time),
-      read(_, detail: { readonly from: number; readonly count: number; readonly text: string }, time) {
+      sealed: () => count.passed++,
+      read(_, detail: { readonly from: number; readonly count: number; readonly text: string }) {
         count.read++
-        recordForwarded(time)
+        count.passed++
         updateMessage(detail.from, detail.count, { read: detail.text })
       },
       heard: (node, detail: { readonly count: number; readonly text: string }) =>
@@ -172,7 +166,6 @@ export function impostorWorld({ parameters: values, seed, simulate }: ScenarioCo
       sentences: () => count.said,
       messages: () => simulation.packets.sent,
     },
-    measured: (points) => share.points(points, simulation.now),
     state(node) {
       if (node === router) return 'router'
       const end = ends.get(node)

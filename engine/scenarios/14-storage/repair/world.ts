@@ -7,7 +7,6 @@ import { deriveStream } from '../../../core/random.ts'
 import type { Millis } from '../../../core/time.ts'
 import { topologyFromEdges } from '../../../core/topology.ts'
 import { repairTraffic } from '../../../measures/coded-storage.ts'
-import { History } from '../../../measures/history.ts'
 import {
   FileKeeper,
   isPieceData,
@@ -90,8 +89,6 @@ export function repairWorld({ parameters: values, seed, substitute, simulate }: 
   const count = { fetched: 0, made: 0 }
   /** The repair traffic per file, in multiples of the file size. */
   const trafficPerFile = (): number => (count.fetched + count.made) / (needed * owners)
-  const trafficHistory = new History()
-  trafficHistory.note(0, 0)
   function isRepair(node: number, { file, piece }: StorePiece): boolean {
     const name = `${file}/${piece}`
     const wasUploaded = uploaded.has(name)
@@ -106,8 +103,6 @@ export function repairWorld({ parameters: values, seed, substitute, simulate }: 
       if (isPieceData(message) && node < owners && message.data !== null) count.fetched++
       else if (!isStorageRequest(message) || message.type !== 'store' || node < owners) return
       else if (isRepair(node, message)) count.made++
-      else return
-      trafficHistory.note(time, trafficPerFile())
     },
   })
 
@@ -159,7 +154,6 @@ export function repairWorld({ parameters: values, seed, substitute, simulate }: 
         messages: simulation.packets.sent,
       }
     },
-    measured: (points) => trafficHistory.points(points, simulation.now),
     formula() {
       const end = expected()
       return end === null
