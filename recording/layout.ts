@@ -9,8 +9,8 @@ export function layOut(topology: Topology, kind: unknown): Float32Array {
   if (kind === 'ring' || (kind === 'small-world' && size <= maxForceDirectedNodes) || isRing(topology))
     return circle(size, 0)
   if (kind === 'grid') return grid(size)
-  // For a star or a scenario with a fixed topology, use a circle, with node 0 in the center if it has neighbors.
-  if (kind === 'star' || kind === undefined) return circle(size, topology.degree(0) > 0 ? 1 : 0)
+  // A scenario with a fixed topology has no kind.
+  if (kind === 'star' || kind === undefined) return circle(size, canCenterFirstNode(topology) ? 1 : 0)
   return size <= maxForceDirectedNodes && kind !== 'complete' ? forceDirected(topology) : disc(size)
 }
 
@@ -24,7 +24,15 @@ function isRing(topology: Topology): boolean {
   const { size } = topology
   for (let node = 0; node < size; node++)
     if (topology.degree(node) !== 2 || !topology.neighbors(node).includes((node + 1) % size)) return false
-  return size > 3
+  return true
+}
+
+/** Node 0 goes in the center if it has neighbors, unless it would cover a link between two opposite nodes. */
+function canCenterFirstNode(topology: Topology): boolean {
+  const halfTurn = (topology.size - 1) / 2
+  for (let node = 1; node < topology.size; node++)
+    if (topology.neighbors(node).some((peer) => peer > 0 && Math.abs(peer - node) === halfTurn)) return false
+  return topology.degree(0) > 0
 }
 
 function circle(size: number, centerNodeCount: number): Float32Array {

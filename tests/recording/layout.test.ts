@@ -1,5 +1,4 @@
-/** Tests the layout of Kademlia nodes, which are drawn without links and in keyspace order. */
-import { Run, type RunSpec } from '@peerlab/engine'
+import { complete, ring, Run, star, type RunSpec } from '@peerlab/engine'
 import { expect, test } from 'vitest'
 import { layOut } from '../../recording/layout.ts'
 import { Recorder } from '../../recording/recorder.ts'
@@ -22,4 +21,11 @@ test("puts Kademlia's node 0 in the center of the circle only when it's the boot
   }
   expect(isFirstNodeCentered({ size: 30 })).toBe(false)
   expect(isFirstNodeCentered({ size: 30, tables: 'join' })).toBe(true) // Every node joins through node 0.
+})
+
+test('keeps node 0 out of the center if it would cover a link', () => {
+  const isCentered = [ring(3), complete(3), complete(5), star(3), star(5)].map(
+    (each) => layOut(each, undefined)[1] === 0.5,
+  )
+  expect(isCentered).toEqual([false, false, false, true, true])
 })
