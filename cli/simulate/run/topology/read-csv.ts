@@ -124,9 +124,9 @@ function headerlessLayout({ rows, delimiter }: Table): Layout {
   if (rest.length > 1 && !first!.cells.some(isNumber) && !occurElsewhere(ends, rest))
     notes.push(`Read ${quote(ends.join())} as a link. If it's a header, rename these columns to "from" and "to".`)
 
-  // CAIDA's third column is the business relationship between two autonomous systems: -1 or 0.
+  // CAIDA's third column is the business relationship between two autonomous systems, from -1 to 2.
   const isRelationship =
-    rows.every(({ cells }) => /^\d+,\d+,(?:-1|[01])$/.test(cells.slice(0, 3).join())) &&
+    rows.every(({ cells }) => /^[\d.]+,[\d.]+,(?:-1|[012])$/.test(cells.slice(0, 3).join())) &&
     rows.some(({ cells }) => cells[2] === '-1' || (delimiter === '|' && cells[2] === '0'))
   if (!isRelationship && rows.some(({ cells }) => cells[2]))
     notes.push('The file has no header, so the third column is read as the latency (in ms unless it has a unit).')

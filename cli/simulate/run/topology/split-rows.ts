@@ -52,9 +52,21 @@ function detectDelimiter(lines: readonly string[]): string {
     .map((line) =>
       line.replace(/"[^"]*"|\([^()]*\)| #[^,;\t|]*$/g, '_').replace(/^([^\s,]+ +[^\s,]+ +\d+),(?=\d+$)/, '$1'),
     )
+  if (hasCommasInNames(sample)) return ' '
   const counts = delimiters.map((delimiter) => sample.filter((line) => line.trim().includes(delimiter)).length)
   const best = Math.max(...counts)
   return best > 0 && best * 2 >= sample.length ? delimiters[counts.indexOf(best)]! : ' '
+}
+
+/** Recognizes Rocketfuel's "Paris,+France Bonn,+Germany 4", which has no latency after its last comma. */
+function hasCommasInNames(sample: readonly string[]): boolean {
+  const lines = sample.filter((line) => line.includes(',')).map((line) => line.trim())
+  const isSpaceSeparated = (line: string): boolean => /^\S+ +\S+ +\d\S*(?: \S+)?$|^\S+,\S+ +\S+,\S+$/.test(line)
+  const hasDelimiter = (line: string): boolean => /[;|]|, | ,|,(?:[\d.]+ ?\S*|NA)?$/.test(line)
+  return (
+    lines.some((line) => line.split(',').length > 2) &&
+    lines.every((line) => isSpaceSeparated(line) && !hasDelimiter(line))
+  )
 }
 
 function splitCsv(lines: readonly string[], delimiter: string): Row[] {
