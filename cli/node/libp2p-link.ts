@@ -18,7 +18,7 @@ const nodeProtocolId = '/peerlab/node/1.0.0'
 /** @param flag the option that the text came from, for the error message */
 export function parseMultiaddr(text: string, flag: '--listen' | '--connect'): Multiaddr {
   const isListener = flag === '--listen'
-  const address = isListener && /^\d+$/.test(text) ? `/ip4/127.0.0.1/tcp/${text}` : text
+  const address = isListener && /^\d+$/.test(text) ? `/ip4/127.0.0.1/tcp/${text}` : undoPathConversion(text)
   const pattern = isListener ? /^\/ip[46]\/[^/]+\/tcp\/\d+$/ : /^\/(?:ip[46]|dns[46]?)\/[^/]+\/tcp\/\d+(?:\/p2p\/\w+)?$/
   try {
     if (pattern.test(address)) return multiaddr(address)
@@ -31,6 +31,15 @@ export function parseMultiaddr(text: string, flag: '--listen' | '--connect'): Mu
       ? 'Use a port, such as 4001. To accept other computers too, use /ip4/0.0.0.0/tcp/4001.'
       : 'Use the multiaddr that the listening node printed, such as /ip4/192.168.1.5/tcp/4001/p2p/12D3KooW…',
   )
+}
+
+/**
+ * Git Bash takes a multiaddr for a path, and passes on `C:/Program Files/Git/ip4/…`. If it takes an IPv6 address for a
+ * list of paths, it also swaps the separators.
+ */
+function undoPathConversion(text: string): string {
+  const [, address] = /^[A-Za-z]:.*([/\\](?:ip[46]|dns[46]?)[/\\].*)$/.exec(text) ?? []
+  return address?.replaceAll('\\', '/').replaceAll(';', ':') ?? text
 }
 
 /** Accepts nodes into a network. The listener never dials. */

@@ -61,6 +61,14 @@ test.each([
     expect(() => parseMultiaddr(text, flag)).toThrow(`for ${flag}`)
 })
 
+test.each([
+  ['--listen', 'C:/Program Files/Git/ip4/127.0.0.1/tcp/4001', '/ip4/127.0.0.1/tcp/4001'],
+  ['--connect', 'D:/msys64/dns/localhost/tcp/4001', '/dns/localhost/tcp/4001'],
+  ['--connect', String.raw`C:\Git\ip6\0;0;0;0;0;0;0;1\tcp\4001`, '/ip6/::1/tcp/4001'],
+] as const)('recovers the address for %s that Git Bash turned into %s', (flag, text, address) => {
+  expect(parseMultiaddr(text, flag).bytes).toEqual(parseMultiaddr(address, flag).bytes)
+})
+
 test("tells the switch a node's IP address, delivers its frames in order, and reports that it hung up", async () => {
   const events: unknown[] = []
   const closed = Promise.withResolvers()
