@@ -21,6 +21,8 @@ export interface Excerpt {
 const markdown = new MarkdownIt({ html: false, linkify: true }).use(mathTokens)
 markdown.linkify.set({ fuzzyEmail: false })
 const { escapeHtml } = markdown.utils
+/** Only tells comments from code. With HTML on, a stray backtick can't turn the comment below it into code. */
+const commentParser = new MarkdownIt({ html: true })
 
 const htmlFix =
   'Use Markdown, <Demo>, <DrawnNetwork>, <Poll>, or <Predict>, or put the text in backticks. For more, write a module: npx peerlab module new <name>'
@@ -56,10 +58,7 @@ export function renderMarkdown(
   files: PlanFiles,
   splitLine = Infinity,
 ): { html: string; htmlBelow: string; heading: string | undefined } {
-  const withoutComments = text.replace(/^(```|~~~)[^]*?^\1|`[^`\n]*`|<!--(?:(?!<!--)[^])*?-->/gm, (found) =>
-    found.startsWith('<') ? blank(found) : found,
-  )
-  const tokens = markdown.parse(withoutComments, {})
+  const tokens = markdown.parse(withoutComments(text), {})
   const headingToken = tokens.find((_, i) => tokens[i - 1]?.type === 'heading_open')
   const heading = plainText(headingToken?.children ?? []) || undefined
   let line = firstLine
@@ -101,6 +100,25 @@ export function renderLine(excerpt: Excerpt, files: PlanFiles): { html: string; 
 
 /** Removes everything but the line breaks, so that later lines keep their numbers. */
 export const blank = (text: string): string => text.replace(/./g, '')
+
+/** Goes from first to last, because a backtick in one comment must not change how the next one is read. */
+function withoutComments(text: string): string {
+  const comment = /<!--(?:(?!<!--)[^])*?-->/g
+  let rest = text
+  for (let found = comment.exec(rest); found !== null; found = comment.exec(rest)) {
+    const before = rest.slice(0, found.index)
+    const after = rest.slice(comment.lastIndex)
+    const marked = `<!--\uFFFF${found[0].slice('<!--'.length)}`
+    const tokens = commentParser.parse(before + marked + after, {}).flatMap((token) => token.children ?? token)
+    const { type = '', content = '' } = tokens.find((token) => token.content.includes('\uFFFF')) ?? {}
+    // An indented block that starts with a comment is more likely a note than code.
+    const isCode = type === 'fence' || type === 'code_inline' || (type === 'code_block' && !/^\s*<!--/.test(content))
+    if (isCode) continue
+    rest = before + blank(found[0]) + after
+    comment.lastIndex = found.index
+  }
+  return rest
+}
 
 /** A title also appears where formulas don't render, such as on phones, so it spells out commands such as \log. */
 function plainText(tokens: readonly Token[]): string {

@@ -49,7 +49,7 @@ function findSeparators(lines: readonly string[]): number[] {
   const separators: number[] = []
   for (let i = 0; i < lines.length; i++) {
     const line = lines[i]!
-    const fence = /^\s*(`{3,}(?!.*`)|~{3,})/.exec(line)?.[1]
+    const fence = /^\s*(?:[-*+] +|\d+[.)] +)?(`{3,}(?!.*`)|~{3,})/.exec(line)?.[1]
     const opensComment = /^\s*<!--(?!.*-->)/.test(line)
     const isEnd = (later: string): boolean =>
       fence === undefined ? later.includes('-->') : later.trim().startsWith(fence)

@@ -92,10 +92,12 @@ const own = useSlide().frontmatter['own'] as OwnSlide | undefined
   padding-inline-start: 0.8em;
 }
 
+/* Like a logo, a transparent diagram is usually made for white paper. */
 .own-content :deep(img) {
   display: inline-block;
   max-width: 100%;
   max-height: 480px;
+  background: #fbfaf7;
 }
 
 /* In a right-to-left paragraph, the halves of wrapped code would land on opposite edges. */

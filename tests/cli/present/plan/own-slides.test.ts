@@ -75,6 +75,27 @@ test.each([
   expect(slideWith(body).html).toContain(html)
 })
 
+test.each([
+  '1. Run:\n\n   ```\n   a <!-- shown -->\n   ```',
+  '- ~~~\n  <!-- shown -->\n  ~~~',
+  '> ```\n> <!-- shown -->\n> ```',
+  '````\n```\n<!-- shown -->\n````',
+  '    a <!-- shown -->',
+  '``a ` <!-- shown -->``',
+])('shows the comment in the code %j, and hides the comments around it', (code) => {
+  const { html, notesHtml } = slideWith(`<!-- hidden\n\`\`\`\n-->\n\n${code}\n\n<!-- hidden -->\n\nEnd\n<!-- Notes -->`)
+  expect([html.match(/&lt;!--.*--&gt;|hidden/g), notesHtml]).toEqual([['&lt;!-- shown --&gt;'], '<p>Notes</p>\n'])
+})
+
+test.each(['It`s\n<!-- hidden `a` -->', '    <!-- hidden -->', 'A <!-- hidden\n\nhidden -->', '> <!-- hidden -->'])(
+  'hides the comment in %j',
+  (body) => expect(slideWith(`${body}\n\nEnd`).html).not.toContain('hidden'),
+)
+
+test('a code block that starts a list item ends before the next slide', () => {
+  expect(read('- ```\n  a\n  ```\n\n---\n\n```\nb\n```').slides).toHaveLength(2)
+})
+
 test('accepts every view that the decks use', () => {
   for (const { markdown } of readCourse()) {
     for (const tag of findTags(markdown!.text, ['Demo'])) {
