@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { findScenario, Run, scenarios } from '@peerlab/engine'
 import { publicDraw, rewrites, type Mistake } from '@peerlab/engine/judging'
 import { challengeIdOf, isChallengeId, medals } from '../../../course/labs/challenges.ts'
+import { testFileOf } from '../../../course/labs/manifest.ts'
 import { fileKinds } from '../../../shared/file-limits.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { Grader } from '../../grading/grader.ts'
@@ -84,6 +85,8 @@ async function* checkLab(manifest: Manifest, grader: Grader, select: SelectEdits
   // For an author's lab, these are only advice.
   const advice = (problem?: string) =>
     foldersOf(lab).root === projectRoot ? { problem } : { problem: undefined, warning: problem }
+  if (foldersOf(lab).root !== projectRoot)
+    yield { lab, check: 'the lab has a test file for Vitest', ...advice(checkTestFile(manifest)) }
   yield { lab, check: 'there are enough known-wrong solutions', ...advice(checkMistakeCount(manifest, mistakes)) }
   if (manifest.tasks.some(({ opens }) => opens !== undefined))
     yield { lab, check: 'every task has a short text and a place in the code', ...advice(checkTaskTexts(manifest)) }
@@ -203,6 +206,13 @@ function checkReadme(manifest: Manifest): string | undefined {
   const rows = tasks.map((task) => `| \`${task.id}\` | ${graded ? task.points : '–'} |`)
   const missing = rows.find((row) => !text.includes(row))
   return missing === undefined ? undefined : `the README's table needs a row that starts with: ${missing}`
+}
+
+function checkTestFile(manifest: Manifest): string | undefined {
+  const { id } = manifest
+  const file = testFileOf(manifest)
+  if (existsSync(join(foldersOf(id).source, file))) return undefined
+  return `labs/${id}/${file} is missing. To create it, run: npx peerlab module starter ${id}`
 }
 
 function checkMistakeCount({ id, graded }: Manifest, { length }: readonly Mistake[]): string | undefined {

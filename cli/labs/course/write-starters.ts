@@ -7,6 +7,7 @@ import type { Context } from '../../shared/context.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { requireLab } from '../resolve-lab.ts'
 import { backUp } from '../workspace/back-up.ts'
+import { labTestFile, labVitestFile } from '../workspace/workspace-files.ts'
 import { generatedStarters } from '../starter/marked-solution.ts'
 import { MarkerError } from '../starter/markers.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
@@ -40,6 +41,7 @@ export function writeStarters({ out }: { readonly out: Log }, labName: string): 
     throw new ExecutionError(`${path} has no "starter" field.`, 'Add "starter": {} and try again.')
   generateFiles(out, manifest)
   writeReadme(out, manifest)
+  writeVitestFiles(out, manifest)
   const files = starterNames(manifest).filter((file) => manifest.files.includes(file) || existsSync(join(dir, file)))
   const missing = files.find((file) => !existsSync(join(dir, file)))
   if (missing !== undefined) {
@@ -68,6 +70,17 @@ function writeReadme(out: Log, manifest: Manifest): void {
   if (readme === undefined) return
   writeAtomically(join(foldersOf(manifest.id).work, 'README.md'), readme)
   out.line(`Updated the tasks in labs/${manifest.id}/README.md.`)
+}
+
+/** An existing test file may have the author's own tests, so we never replace it. */
+function writeVitestFiles(out: Log, manifest: Manifest): void {
+  const { root } = foldersOf(manifest.id)
+  if (root === projectRoot) return
+  for (const [path, text] of [labTestFile(manifest), labVitestFile(manifest)]) {
+    if (existsSync(join(root, path))) continue
+    writeAtomically(join(root, path), text)
+    out.line(`Created ${path}.`)
+  }
 }
 
 /** Backs up a file that the author has edited, because it may be their own attempt at the lab. */

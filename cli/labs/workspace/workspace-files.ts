@@ -43,6 +43,19 @@ import { peerlab } from 'peerlab/vitest/plugin'
 export default { plugins: [peerlab()] }
 `
 
+const labTest = `import { openLab } from 'peerlab/vitest'
+import { test } from 'vitest'
+
+const lab = openLab(import.meta.url)
+
+test.for(lab.tasks)('$lab/$id: $title', lab.check)
+`
+
+/** The file that runs a lab's checks in Vitest. */
+export function labTestFile(manifest: Manifest): [path: string, text: string] {
+  return [`labs/${manifest.id}/${testFileOf(manifest)}`, labTest]
+}
+
 export function labVitestFile({ id }: Pick<Manifest, 'id'>): [path: string, text: string] {
   return [`labs/${id}/${vitestConfigFile}`, labVitestConfig]
 }

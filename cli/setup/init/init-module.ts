@@ -8,13 +8,14 @@ import { packageManagerOf } from '../../shared/add-command.ts'
 import type { Context } from '../../shared/context.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
-import { readPackagedManifests } from '../../grading/lab/manifest.ts'
+import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import { blobId, saveStarter } from '../../grading/lab/starter.ts'
 import { isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
 import { writeModulePackage } from '../../shared/module-package.ts'
 import { generateStarter } from '../../labs/starter/generate-starter.ts'
 import {
   findOwnVitestConfig,
+  labTestFile,
   labVitestFile,
   slidesTsconfig,
   tsconfig,
@@ -90,7 +91,7 @@ function exampleFiles(name: string): Map<string, string> {
   }
   const starter = generateStarter(solution, solutionPath)!
   const manifest = files.get(manifestPath)!.replace('"starter": {}', `"starter": { "relay.ts": "${blobId(starter)}" }`)
-  files.set(...labVitestFile({ id: name }))
+  files.set(...labVitestFile({ id: name })).set(...labTestFile(JSON.parse(manifest) as Manifest))
   return files.set(`labs/${name}/relay.ts`, starter).set(manifestPath, manifest)
 }
 

@@ -60,9 +60,11 @@ export const validDesigns = [
 function writeCustomLab(changes: Partial<Manifest> = {}, text = starter): Manifest {
   const lab = { ...hello, id: 'mine', starter: { 'hello.ts': blobId(text) }, tasks: [free, answer], ...changes }
   writeFiles(workspace, {
-    'labs/mine/manifest.json': JSON.stringify(lab),
+    'labs/mine/manifest.json': JSON.stringify(lab, null, 2),
     'labs/mine/README.md': '| `free`   | –  |\n|`answer`|–|\n| `answer` | 60 |',
     'labs/mine/hello.ts': text,
+    'labs/mine/hello.test.ts': '// my tests',
+    'labs/mine/vitest.config.mts': '',
     'labs/mine/contract/index.ts': contract,
     'solutions/mine/hello.ts': solution,
     'solutions/mine/mistakes.ts': mistakes,
@@ -166,7 +168,7 @@ describe('module check', () => {
       'failed: the known-wrong solution harmless is caught\n    task free passes despite the bug',
       'failed: the known-wrong solution lost is caught\n    the lab has no checks for task gone',
     ])
-    expect(out).toMatch(/\n8 passed, 4 failed\n$/)
+    expect(out).toMatch(/\n9 passed, 4 failed\n$/)
     expect(grader.grade.mock.lastCall![1]).toEqual({ folder: join(workspace, 'solutions', 'mine') })
     expect(grader.close.mock.calls).toHaveLength(1)
     expect(namesIn('.peerlab', 'starters')).toEqual([blobId(starter)])
@@ -251,7 +253,6 @@ describe('module starter', () => {
     const before = writeCustomLab({ files: ['hello.ts', 'more.ts'] })
     writeFiles(workspace, { 'labs/mine/more.ts': '// more' })
     const path = join(workspace, 'labs/mine/manifest.json')
-    writeFileSync(path, JSON.stringify(before, null, 2))
     const blob = blobId('// more')
     expect(await runCli('module starter mine')).toMatchObject({
       code: 0,
@@ -264,6 +265,20 @@ describe('module starter', () => {
     expect(readFileSync(path, 'utf8')).toEqual(text)
     writeFileSync(path, JSON.stringify({ ...before, starter: undefined }))
     expect(await cliErrorOf(() => writeStarters(terminal(), 'mine'))).toMatch(/^3 .*\nAdd "starter": \{\}/)
+  })
+
+  test('creates the test file that "module check" finds missing, and keeps one that exists', async () => {
+    const lab = writeCustomLab()
+    const path = join(workspace, 'labs/mine/hello.test.ts')
+    writeStarters(terminal(), 'mine')
+    expect(readFileSync(path, 'utf8')).toBe('// my tests')
+    rmSync(path)
+    expect(await problemOf('test file', lab)).toBe(
+      'warning: labs/mine/hello.test.ts is missing. To create it, run: npx peerlab module starter mine',
+    )
+    writeStarters(terminal(), 'mine')
+    expect(readFileSync(path, 'utf8')).toContain('test.for(lab.tasks)')
+    expect(await problemOf('test file', lab)).toBe('none')
   })
 
   test("doesn't back up a built-in lab's starter code, because git already tracks that code", () => {
