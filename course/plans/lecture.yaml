@@ -274,7 +274,7 @@ agenda:
           - **NEXT** The tried table.
           - **SAY** Second, dial an old entry before you replace it, and keep it if it answers. That's **test-before-evict**. And an inbound connection no longer counts as tried.
           - **NEXT** The outbound slots.
-          - **SAY** Third, save two of your peers, and redial them after a restart. Those are **anchor connections**, the two anchors in the picture. Add slots, too.
+          - **SAY** Third, save two of your peers, and redial them after a clean restart. Those are **anchor connections**, the two anchors in the picture. Add slots, too.
           - **SAY** Even if the attacker gets three of ten, as in this sketch, you need only one honest peer.
           - **SAY** If your node guards money, also give it a fixed connection to a node that you trust.
   - module: 06-libp2p

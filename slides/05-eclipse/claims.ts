@@ -15,11 +15,11 @@ export const claims: readonly Claim[] = [
     claim: 'Six confirmations make a payment safe.',
     verdict: 'only under a condition',
     instead:
-      'That holds only while an honest peer sends you blocks. An eclipsed store counts blocks that the network will discard.',
+      'They always cost proof of work, but an eclipsed store may be counting blocks that the network will discard.',
     sources: ['heilman-2015'],
     slide: 'confirmations',
     section: 20,
-    says: 'Confirmations protect you only while at least one honest peer sends you blocks',
+    says: 'an eclipsed node can’t tell whether they’re on the network’s chain',
   },
   {
     claim: 'To isolate a node, an attacker must control the network around it or break into it.',

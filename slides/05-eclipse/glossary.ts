@@ -79,7 +79,8 @@ export const glossary: readonly Term[] = [
   {
     term: 'anchor connection',
     also: ['anchor'],
-    meaning: 'An outbound connection whose peer a node saves to disk and redials first after a restart.',
+    meaning:
+      'An outbound connection whose peer a node saves to disk and redials first after a restart. Bitcoin Core saves its anchors only on a clean shutdown.',
   },
   {
     term: 'block-relay-only connection',

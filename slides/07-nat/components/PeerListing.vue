@@ -11,13 +11,13 @@ const peers = ['Bob', 'Carol', 'Dave'].map((name, i) => ({ name, y: 150 + 130 * 
     <text class="soft-text" x="28" y="42" text-anchor="start">your node</text>
     <text class="big-text mono-text" x="28" y="88" text-anchor="start">$ ipfs swarm peers --direction</text>
     <g v-for="{ name, y, isInbound } of peers" :key="name" :transform="`translate(0 ${y})`">
-      <text class="mono-text" x="28" y="8" text-anchor="start">&lt;{{ name }}’s address&gt;</text>
+      <text class="mono-text" x="28" y="8" text-anchor="start">&lt;public address&gt;</text>
       <template v-if="isInbound">
         <rect class="fill-good" x="350" y="-42" width="270" height="84" rx="14" />
         <text class="huge-text inverse-text" x="485" y="16">inbound</text>
         <FigureArrow :x1="1060" :x2="648" :y1="0" :y2="0" :gap="0" />
-        <text class="big-text fill-good" x="860" y="-20">he dialed you,</text>
-        <text class="big-text fill-good" x="860" y="42">so you’re reachable</text>
+        <text class="big-text fill-good" x="860" y="-20">he dialed you</text>
+        <text class="big-text fill-good" x="860" y="42">without a relay</text>
       </template>
       <template v-else>
         <text class="mono-text" x="485" y="8">outbound</text>
