@@ -16,6 +16,7 @@ import { InspectionLog, watchedNodes, overviewNode } from './inspections.ts'
 import { layOut, layOutDrawing } from './layout.ts'
 import { PeerLog } from './peer-lists.ts'
 import { fates, type RecordingData } from './recording.ts'
+import { SampleLog } from './samples.ts'
 
 /**
  * The event log is the most expensive part of a recording, and users rarely read past this many entries, especially in
@@ -34,12 +35,6 @@ const maxNodesWithDynamicLinks = 1000
 
 /** After this many state reads, we halve the frequency of full scans, so the view may lag by a few events. */
 const stateReadBudget = 4_000_000
-
-/**
- * The minimum number of chart samples, given enough events. It's lower for huge networks, whose metrics are slow to
- * compute.
- */
-const targetSampleCount = (size: number): number => Math.min(600, Math.max(60, 20_000_000 / size))
 
 /** A packet that's dropped on departure is shown in flight for this long before it disappears. */
 const lostPacketFlightMs = 25
@@ -68,12 +63,9 @@ export class Recorder implements Observer {
   #touchedAll = false
   /** The timestamps of user actions. */
   readonly #actionTimes: ReadonlySet<number>
-  #measures: ReturnType<World['measures']> = {}
   #stateReads = 0
   #stepsPerScan = 1
   #stepsSinceScan = 0
-  #sampleEvery = 1
-  #sinceSample = 0
   #arrivedRow = -1
   /** Maps a packet's sequence number to its row index plus one, so that 0 means absent. */
   #rowBySequence = new Int32Array(1024)
@@ -88,8 +80,7 @@ export class Recorder implements Observer {
     mark: uint8(),
   }
   readonly #changes = { time: float64(), node: int32(), state: uint8() }
-  readonly #sampleTimes = float64()
-  readonly #sampleValues = new Map<string, ReturnType<typeof float64>>()
+  readonly #samples: SampleLog
   readonly #log = { number: float64(), time: float64(), node: int32(), peer: int32() }
   readonly #logKinds: EventKind[] = []
   readonly #logTexts: string[] = []
@@ -120,7 +111,7 @@ export class Recorder implements Observer {
     if (world.peers !== undefined && size <= maxNodesWithDynamicLinks) {
       this.#peers = { connected: new PeerLog(size), known: new PeerLog(size) }
     }
-    for (const { name } of scenario.measures) this.#sampleValues.set(name, float64())
+    this.#samples = new SampleLog(world, scenario.measures)
   }
 
   /**
@@ -140,15 +131,12 @@ export class Recorder implements Observer {
     this.#recordStates()
     this.#recordPeers()
     this.#inspections.onStep(this.#time)
-    // Charts interpolate between samples, so repeat the old values here to keep an action's effect from appearing
-    // early.
-    if (this.#touchedAll && this.#sampleTimes.length > 0) this.#pushSample()
-    else if (++this.#sinceSample < this.#sampleEvery) return true
-    this.#sample()
-    // Sample less often as the run gets longer, which still preserves the curve's shape.
-    if (this.#sampleTimes.length >= targetSampleCount(this.#states.length) * (1 + Math.log2(this.#sampleEvery)))
-      this.#sampleEvery *= 2
+    this.#samples.onStep(this.#time, this.#touchedAll)
     return true
+  }
+
+  beforeClockMoves(time: number): void {
+    this.#samples.beforeClockMoves(time)
   }
 
   onEvent(
@@ -222,7 +210,7 @@ export class Recorder implements Observer {
     const { formula } = run.world.curves(200)
     // Some metrics depend on the clock, which the terminal advances to the scenario's duration before it reads them.
     if (this.#isComplete) run.finish()
-    this.#sample()
+    this.#samples.sample(this.#time)
     const { simulation } = run.session
     // A canceled timer or a lost packet can cause a step after the last event, which the player never reaches.
     const latestSampleTime = this.#isComplete ? simulation.lastEventTime : Infinity
@@ -249,10 +237,7 @@ export class Recorder implements Observer {
       messageTypes: this.#messageTypes,
       packets: withSortedArrivals(toArrays(this.#packets)),
       changes: toArrays(this.#changes),
-      samples: {
-        time: this.#sampleTimes.take().map((time) => Math.min(time, latestSampleTime)),
-        values: Object.fromEntries([...this.#sampleValues].map(([name, column]) => [name, column.take()])),
-      },
+      samples: this.#samples.take(latestSampleTime),
       log: { ...toArrays(this.#log), kind: this.#logKinds, text: this.#logTexts },
       inspections: this.#inspections.take(),
       history,
@@ -298,17 +283,6 @@ export class Recorder implements Observer {
       this.#peers.connected.record(this.#time, node, connected)
       this.#peers.known.record(this.#time, node, known)
     }
-  }
-
-  #sample(): void {
-    this.#sinceSample = 0
-    this.#measures = this.run.world.measures()
-    this.#pushSample()
-  }
-
-  #pushSample(): void {
-    this.#sampleTimes.push(this.#time)
-    for (const [name, column] of this.#sampleValues) column.push(this.#measures[name] ?? NaN)
   }
 
   #recordPacket(

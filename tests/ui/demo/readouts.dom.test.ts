@@ -62,6 +62,12 @@ test('a chart counts a share of the online nodes, and draws its curve to the end
   ])
 })
 
+test('a chart holds each sample until the next one', () => {
+  const chart = mount(DemoChart, { props: { player: playerAt(25), measure: 'sent' } })
+  expect(attributesOf(chart, '.curve', 'd')).toEqual(['M0 272H160V136H320V0H640V0'])
+  expect(stylesOf(chart, '.head', 'top')).toEqual(['100%'])
+})
+
 test('compared charts share the larger scale, and a count has no formula', () => {
   const players = [playerAt(50), playerAt(50, { sent: 16 })]
   const chart = mount(DemoChart, { props: { player: players[0], players, measure: 'sent' } })
