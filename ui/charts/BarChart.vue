@@ -1,7 +1,11 @@
 <!-- Horizontal bars on one axis, each labeled with its value. It's HTML, so its labels wrap on a phone. -->
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
+import { useFit } from '../page/use-fit.ts'
+import { useFont } from '../page/use-font.ts'
+import { useSize } from '../page/use-size.ts'
 import { createScale, styleOf, type Axis, type Bar } from './chart.ts'
+import { thinTicks } from './labels.ts'
 
 const { rows, x = {} } = defineProps<{
   /** Describes the chart's finding for screen readers. */
@@ -16,28 +20,56 @@ const partsOf = (row: Bar): NonNullable<Bar['parts']> => row.parts ?? [{ value: 
 const totalOf = (row: Bar): number => partsOf(row).reduce((sum, { value }) => sum + value, 0)
 const scale = computed(() => createScale(x, rows.map(totalOf), 3))
 const shareOf = (value: number): number => Math.min(1, Math.max(0, scale.value.share(value) || 0))
-const bars = computed(() =>
-  rows.map((row) => ({ ...row, total: totalOf(row), text: row.text ?? scale.value.format(totalOf(row)) })),
-)
-/** The room for the text after the bars, in em. A short bar's text mostly fits inside the axis. */
-const margin = computed(() =>
-  Math.max(
-    2,
-    ...bars.value.map(
-      ({ text, note = '', isLarge, total }) =>
-        1 + (isLarge ? 1.2 : 0.75) * text.length + 0.55 * note.length - 8 * (1 - shareOf(total)),
-    ),
+
+const frame = ref<HTMLElement>()
+const axis = ref<HTMLElement>()
+useFit(frame)
+const font = useFont(axis)
+const axisSize = useSize(axis)
+/** A prerendered chart can't be measured. */
+const axisEms = computed(() => axisSize.value.width / font.value.em || Infinity)
+
+const ticks = computed(() =>
+  thinTicks(
+    scale.value.ticks,
+    ({ value }) => shareOf(value) * axisEms.value,
+    ({ text }) => font.value.regular(text) + 0.4,
   ),
 )
+const bars = computed(() =>
+  rows.map((row) => {
+    const total = totalOf(row)
+    const parts = partsOf(row).map((part) => {
+      const share = part.value / total || 0
+      return {
+        ...part,
+        share,
+        isTight: font.value.bold(part.label ?? '') + 0.3 > share * shareOf(total) * axisEms.value,
+      }
+    })
+    return { ...row, total, parts, text: row.text ?? scale.value.format(total) }
+  }),
+)
+/** The room for the text after the bars. A short bar's text mostly fits inside the axis, and a long note wraps. */
+const margin = computed(() => {
+  const { regular, heading: bold } = font.value
+  const valueEms = bars.value.map(
+    ({ text, isLarge, total }) => 1 + (isLarge ? 2 : 1.25) * bold(text) - 8 * (1 - shareOf(total)),
+  )
+  const least = Math.max(2, regular(scale.value.ticks.at(-1)?.text ?? '') / 2, ...valueEms)
+  const withNotes = Math.max(0, ...bars.value.map(({ note = '' }, i) => valueEms[i]! + regular(note)))
+  return `clamp(min(${least}em, 75%), ${withNotes}em, 45%)`
+})
 </script>
 
 <template>
   <div
+    ref="frame"
     class="bar-chart"
     role="group"
     :aria-label="label"
     :style="{
-      '--margin': `${margin}em`,
+      '--margin': margin,
       gridTemplateRows: `${heading ? 'auto' : ''} repeat(${rows.length}, minmax(min-content, var(--max-row-height, 3.6em)))`,
     }"
   >
@@ -45,22 +77,22 @@ const margin = computed(() =>
     <div v-for="(bar, i) of bars" :key="i" class="bar-row" v-bind="styleOf(bar)">
       <span class="name">{{ bar.label }}</span>
       <div class="lane">
-        <div class="bar" :class="{ 'is-outlined': bar.isOutlined }" :style="{ width: `${100 * shareOf(bar.total)}%` }">
-          <div
-            v-for="(part, j) of partsOf(bar)"
-            :key="j"
-            v-bind="styleOf(part, bar.tone)"
-            :style="{ flex: part.value / bar.total || 0 }"
-          >
-            <span v-if="part.label">{{ part.label }}</span>
+        <div class="bar" :class="{ 'is-outlined': bar.isOutlined }" :style="{ '--share': shareOf(bar.total) }">
+          <div v-for="(part, j) of bar.parts" :key="j" v-bind="styleOf(part, bar.tone)" :style="{ flex: part.share }">
+            <span v-if="part.label && !part.isTight">{{ part.label }}</span>
           </div>
         </div>
-        <b :class="{ 'is-large': bar.isLarge }">{{ bar.text }}</b>
-        <span v-if="bar.note" class="note"><slot name="note" :row="i">{{ bar.note }}</slot></span>
+        <div class="texts">
+          <b :class="{ 'is-large': bar.isLarge }">{{ bar.text }}</b>
+          <template v-for="(part, j) of bar.parts" :key="j">
+            <span v-if="part.label && part.isTight" v-bind="styleOf(part, bar.tone)">{{ part.label }}</span>
+          </template>
+          <span v-if="bar.note" class="note"><slot name="note" :row="i">{{ bar.note }}</slot></span>
+        </div>
       </div>
     </div>
-    <div class="ticks" aria-hidden="true">
-      <span v-for="{ value, text } of scale.ticks" :key="value" :style="{ left: `${100 * shareOf(value)}%` }">{{
+    <div ref="axis" class="ticks" aria-hidden="true">
+      <span v-for="{ value, text } of ticks" :key="value" :style="{ left: `${100 * shareOf(value)}%` }">{{
         text
       }}</span>
     </div>
@@ -75,9 +107,11 @@ const margin = computed(() =>
   min-height: 0;
   flex: 1 1 auto;
   align-content: center;
-  grid-template-columns: fit-content(36%) minmax(0, 1fr) var(--margin);
+  /* The last line's descenders would count as overflow. */
+  padding-bottom: 0.1em;
+  grid-template-columns: fit-content(36%) minmax(0, 1fr);
   color: var(--soft);
-  font-size: var(--chart-font, 16px);
+  font-size: calc(var(--chart-font, 16px) * var(--fit, 1));
   line-height: 1.15;
 }
 .heading {
@@ -93,6 +127,7 @@ const margin = computed(() =>
   padding-right: 0.6em;
   color: var(--ink);
   font-weight: 600;
+  overflow-wrap: anywhere;
   text-align: right;
 }
 .lane {
@@ -101,10 +136,16 @@ const margin = computed(() =>
   align-items: center;
   gap: 0.4em;
   border-left: 1.5px solid var(--soft);
-  white-space: nowrap;
+}
+.texts {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  column-gap: 0.4em;
 }
 .bar {
   display: flex;
+  width: calc(var(--share) * (100% - var(--margin)));
   height: 64%;
   flex: none;
   gap: 2px;
@@ -119,6 +160,7 @@ const margin = computed(() =>
 .bar span {
   color: var(--paper);
   font-weight: 700;
+  white-space: nowrap;
 }
 .is-outlined > div {
   background: color-mix(in srgb, currentColor 15%, transparent);
@@ -139,6 +181,7 @@ b {
   position: relative;
   height: 1.6em;
   grid-column: 2;
+  margin-right: var(--margin);
   border-top: 1.5px solid;
 }
 .ticks span {
@@ -156,6 +199,6 @@ b {
   content: '';
 }
 .axis-label {
-  grid-column: 2 / -1;
+  grid-column: 2;
 }
 </style>

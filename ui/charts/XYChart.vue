@@ -3,9 +3,12 @@
   text, which is 24 px on a slide and 16 px on a page. The slot draws behind the data, and receives both scales.
 -->
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
+import { useFont } from '../page/use-font.ts'
 import { useSize } from '../page/use-size.ts'
 import { createScale, spreadLabels, styleOf, type Axis, type Mark, type Point, type Series } from './chart.ts'
+import ChartLabel from './ChartLabel.vue'
+import { layOutLabel, lineHeight, placeLabels, thinTicks, wrap, type Box, type Label } from './labels.ts'
 
 const {
   x,
@@ -35,9 +38,9 @@ const frame = ref<HTMLElement>()
 const measured = useSize(frame)
 /** A prerendered chart can't be measured. */
 const size = computed(() => (measured.value.height > 0 ? measured.value : { width: 640, height: 272 }))
-const em = ref(16)
-watch(measured, () => (em.value = Number.parseFloat(getComputedStyle(frame.value!).fontSize) || em.value))
-const widthOf = (characters: number): number => 0.58 * em.value * characters
+const bounds = computed((): Box => ({ left: 0, right: size.value.width, top: 0, bottom: size.value.height }))
+const font = useFont(frame)
+const em = computed(() => font.value.em)
 
 const xScale = computed(() => {
   const values = series.flatMap(({ points }) => (typeof points === 'function' ? [] : points.map(([value]) => value)))
@@ -61,15 +64,23 @@ const yScale = computed(() => {
   return createScale(y, values, size.value.height > 12 * em.value ? 4 : 2)
 })
 
-const plot = computed(() => {
-  if (isSparkline) return { left: 0, right: size.value.width, top: 0, bottom: size.value.height }
-  const longestLabel = Math.max(labelLength, ...series.map(({ label = '', labelAt }) => (labelAt ? 0 : label.length)))
-  const lastTick = xScale.value.ticks.at(-1)?.text ?? ''
+/** The height of the lines that an axis label gains by wrapping. */
+const extraHeight = (text: string): number =>
+  (wrap(text, size.value.width / em.value, font.value.regular).length - 1) * lineHeight * em.value
+const tickWidth = ({ text } = { text: '' }): number => font.value.regular(text) * em.value
+const maxEndLabelWidth = computed(() => Math.max(0.35 * size.value.width, 6 * em.value))
+
+const plot = computed((): Box => {
+  if (isSparkline) return bounds.value
+  const { width, height } = size.value
+  const labelEms = series.map(({ label = '', labelAt }) => (labelAt ? 0 : font.value.bold(label)))
+  const labelWidth = Math.min(em.value * Math.max(0.58 * labelLength, ...labelEms), maxEndLabelWidth.value)
+  const { ticks } = xScale.value
   return {
-    left: widthOf(Math.max(0, ...yScale.value.ticks.map(({ text }) => text.length)) + 1.5),
-    right: size.value.width - widthOf(Math.max(longestLabel, lastTick.length / 2) + 1),
-    top: em.value * (y.label ? 2.2 : 0.8),
-    bottom: size.value.height - em.value * (x.label ? 2.9 : 1.7),
+    left: Math.max(tickWidth(ticks[0]) / 2, Math.max(0, ...yScale.value.ticks.map(tickWidth)) + em.value),
+    right: width - Math.max(labelWidth, tickWidth(ticks.at(-1)) / 2) - 0.6 * em.value,
+    top: y.label ? 2.2 * em.value + extraHeight(y.label) : 0.8 * em.value,
+    bottom: height - (x.label ? 2.9 * em.value + extraHeight(x.label) : 1.7 * em.value),
   }
 })
 const toX = (value: number): number =>
@@ -89,47 +100,126 @@ const lines = computed(() =>
     return { ...line, pixels, path: path.join(''), end: pixels.at(-1)! }
   }),
 )
-const endLabels = computed(() => {
-  const labeled = lines.value.filter(({ label, labelAt }) => label && !labelAt)
-  const tops = spreadLabels(
-    labeled.map(({ end }) => end[1]),
-    1.2 * em.value,
-    plot.value.bottom - 0.5 * em.value,
-  )
-  return labeled.map((line, i) => ({ ...line, top: tops[i]! }))
+const xTicks = computed(() =>
+  thinTicks(
+    xScale.value.ticks,
+    ({ value }) => toX(value),
+    (tick) => tickWidth(tick) + 0.4 * em.value,
+  ),
+)
+const yTicks = computed(() =>
+  thinTicks(
+    yScale.value.ticks,
+    ({ value }) => toY(value),
+    () => em.value,
+  ),
+)
+
+function createLabel(text: string, [left, top]: Point, anchor: Label['anchor'], measure = font.value.bold): Label {
+  return { text, x: left, y: top, anchor, fontSize: em.value, maxWidth: size.value.width, measure }
+}
+
+const axisLabels = computed(() => {
+  if (isSparkline) return []
+  const { left, right, top, bottom } = plot.value
+  const { regular } = font.value
+  return [
+    ...yTicks.value.map(({ value, text }) => createLabel(text, [left - 0.6 * em.value, toY(value)], 'end', regular)),
+    ...xTicks.value.map(({ value, text }) =>
+      createLabel(text, [toX(value), bottom + 0.95 * em.value], 'middle', regular),
+    ),
+    createLabel(y.label ?? '', [0, (top - 0.9 * em.value) / 2], 'start', regular),
+    createLabel(x.label ?? '', [right, (bottom + 1.5 * em.value + size.value.height) / 2], 'end', regular),
+  ].flatMap((label) => (label.text ? layOutLabel(label, bounds.value) : []))
 })
 
-const offsets = {
-  above: { dy: '-0.65em', 'text-anchor': 'middle' },
-  'above-left': { dy: '-0.65em', 'text-anchor': 'end' },
-  below: { dy: '1.3em', 'text-anchor': 'middle' },
-  left: { dx: '-0.6em', dy: '0.35em', 'text-anchor': 'end' },
-  right: { dx: '0.6em', dy: '0.35em', 'text-anchor': 'start' },
+/** Spreads the labels of lines that end side by side, so that they keep the order of their lines. */
+function endLabelTop(line: (typeof lines.value)[number]): number {
+  const { top, bottom } = plot.value
+  const column = lines.value.filter(
+    ({ label, labelAt, end }) => label && !labelAt && Math.abs(end[0] - line.end[0]) < em.value,
+  )
+  const gap = Math.min(1.2 * em.value, (bottom - top) / column.length)
+  const tops = column.map(({ end }) => end[1])
+  return spreadLabels(tops, gap, bottom - 0.5 * em.value)[column.indexOf(line)]!
 }
-function placeLabel(mark: Mark): object {
+
+const lineLabels = computed(() =>
+  lines.value.flatMap((line) => {
+    const { label, labelAt, end } = line
+    if (!label) return []
+    const text = labelAt
+      ? createLabel(label, [toX(labelAt[0]), toY(labelAt[1])], 'middle')
+      : {
+          ...createLabel(label, [end[0] + 0.6 * em.value, endLabelTop(line)], 'start'),
+          maxWidth: maxEndLabelWidth.value,
+        }
+    return { ...text, style: styleOf(line), isLarge: false }
+  }),
+)
+
+const isPoint = (mark: Mark): boolean => mark.x !== undefined && mark.y !== undefined
+const markStyle = (mark: Mark): ReturnType<typeof styleOf> => styleOf(mark, isPoint(mark) ? 'good' : 'idle')
+
+/** How a label is anchored, and its distance from the mark in ems. */
+const sides = {
+  above: ['middle', 0, -1],
+  'above-left': ['end', 0, -1],
+  below: ['middle', 0, 1],
+  left: ['end', -0.6, 0],
+  right: ['start', 0.6, 0],
+} as const
+
+function spotOf({
+  x: markX,
+  y: markY,
+  side,
+}: Mark): readonly [at: Point, anchor: Label['anchor'], dx: number, dy: number] {
   const { left, right, top } = plot.value
-  if (mark.y === undefined) return { x: toX(mark.x!), y: top + 0.6 * em.value, ...offsets[mark.side ?? 'right'] }
-  if (mark.x !== undefined) return { x: toX(mark.x), y: toY(mark.y), ...offsets[mark.side ?? 'above'] }
-  const alongRule = mark.side === 'left' ? { x: left, ...offsets.right } : { x: right, ...offsets.left }
-  return { ...alongRule, y: toY(mark.y), dy: mark.side === 'below' ? '1.1em' : '-0.4em' }
+  if (markY === undefined) return [[toX(markX!), top + 0.6 * em.value], ...sides[side ?? 'right']]
+  if (markX !== undefined) return [[toX(markX), toY(markY)], ...sides[side ?? 'above']]
+  const dy = side === 'below' ? 0.75 : -0.75
+  return side === 'left' ? [[left, toY(markY)], 'start', 0.6, dy] : [[right, toY(markY)], 'end', -0.6, dy]
 }
+
+const markLabels = computed(() =>
+  marks.flatMap((mark) => {
+    const { label, isLarge = false } = mark
+    if (!label) return []
+    const [[left, top], anchor, dx, dy] = spotOf(mark)
+    const fontSize = (isLarge ? 1.7 : 1) * em.value
+    const start: Point = [left + dx * fontSize, top + dy * fontSize]
+    const { width } = size.value
+    const room = { start: width - start[0], middle: width - plot.value.left, end: start[0] - plot.value.left }[anchor]
+    const text = createLabel(label, start, anchor, isLarge ? font.value.heading : font.value.bold)
+    return { ...text, fontSize, maxWidth: Math.max(room, width / 2), style: markStyle(mark), isLarge }
+  }),
+)
+
+const dataLabels = computed(() => {
+  const radius = 0.38 * em.value
+  const dots = marks.filter(isPoint).map((mark): Box => {
+    const [[left, top]] = spotOf(mark)
+    return { left: left - radius, right: left + radius, top: top - radius, bottom: top + radius }
+  })
+  const obstacles = [...axisLabels.value.map(({ box }) => box), ...dots]
+  return placeLabels([...lineLabels.value, ...markLabels.value], bounds.value, obstacles)
+})
 </script>
 
 <template>
   <div ref="frame" class="xy-chart" :style="{ height }" role="img" :aria-label="label">
     <svg :viewBox="`0 0 ${size.width} ${size.height}`" aria-hidden="true">
       <g v-if="!isSparkline" class="axes">
-        <g v-for="{ value, text } of yScale.ticks" :key="value" :transform="`translate(${plot.left} ${toY(value)})`">
-          <path class="gridline" :d="`M0 0H${plot.right - plot.left}`" />
-          <text v-bind="offsets.left">{{ text }}</text>
-        </g>
-        <g v-for="{ value, text } of xScale.ticks" :key="value" :transform="`translate(${toX(value)} ${plot.bottom})`">
-          <path d="M0 0v6" />
-          <text v-bind="offsets.below">{{ text }}</text>
-        </g>
+        <path
+          v-for="{ value } of yTicks"
+          :key="value"
+          class="gridline"
+          :d="`M${plot.left} ${toY(value)}H${plot.right}`"
+        />
+        <path v-for="{ value } of xTicks" :key="value" :d="`M${toX(value)} ${plot.bottom}v6`" />
         <path :d="`M${plot.left} ${plot.top}V${plot.bottom}H${plot.right}`" />
-        <text y="1em">{{ y.label }}</text>
-        <text :x="plot.right" :y="plot.bottom" dy="2.55em" text-anchor="end">{{ x.label }}</text>
+        <ChartLabel v-for="(each, i) of axisLabels" :key="i" :label="each" />
       </g>
       <slot :x="toX" :y="toY" :plot="plot" />
       <g v-for="(line, i) of lines" :key="i" v-bind="styleOf(line)" :class="{ 'is-faint': line.isFaint }">
@@ -142,29 +232,14 @@ function placeLabel(mark: Mark): object {
           :cy="cy"
           :r="(line.isFaint ? 0.16 : 0.28) * em"
         />
-        <text
-          v-if="line.labelAt"
-          class="direct"
-          :x="toX(line.labelAt[0])"
-          :y="toY(line.labelAt[1])"
-          dy="0.35em"
-          text-anchor="middle"
-        >
-          {{ line.label }}
-        </text>
       </g>
-      <g v-for="(line, i) of endLabels" :key="i" v-bind="styleOf(line)">
-        <text class="direct" :x="line.end[0]" :y="line.top" v-bind="offsets.right">{{ line.label }}</text>
-      </g>
-      <g
-        v-for="(mark, i) of marks"
-        :key="i"
-        v-bind="styleOf(mark, mark.x === undefined || mark.y === undefined ? 'idle' : 'good')"
-      >
+      <g v-for="(mark, i) of marks" :key="i" v-bind="markStyle(mark)">
         <path v-if="mark.y === undefined" class="rule" :d="`M${toX(mark.x!)} ${plot.top}V${plot.bottom}`" />
         <path v-else-if="mark.x === undefined" class="rule" :d="`M${plot.left} ${toY(mark.y)}H${plot.right}`" />
         <circle v-else :cx="toX(mark.x)" :cy="toY(mark.y)" :r="0.38 * em" />
-        <text class="direct" :class="{ 'is-large': mark.isLarge }" v-bind="placeLabel(mark)">{{ mark.label }}</text>
+      </g>
+      <g v-for="(each, i) of dataLabels" :key="i" v-bind="each.style">
+        <ChartLabel class="direct" :class="{ 'is-large': each.isLarge }" :label="each" />
       </g>
     </svg>
   </div>
@@ -220,16 +295,7 @@ path {
   fill-opacity: 0.14;
   stroke: none;
 }
-/* The outline keeps a label legible where it crosses a line. */
-.direct {
-  font-weight: 700;
-  paint-order: stroke;
-  stroke: var(--paper);
-  stroke-linejoin: round;
-  stroke-width: 5px;
-}
 .is-large {
   font-family: var(--font-heading);
-  font-size: 1.7em;
 }
 </style>

@@ -1,7 +1,10 @@
 <!-- Shows the answers to a number question as a histogram, and marks the simulation's result once it's revealed. -->
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { formatNumber, histogram, numberText } from '../../shared/histogram.ts'
+import ChartLabel from '../charts/ChartLabel.vue'
+import { layOutLabel, placeLabels, type Box, type Label, type Placed } from '../charts/labels.ts'
+import { useFont } from '../page/use-font.ts'
 import { strings } from './strings.ts'
 
 const { answers, result, unit, width, height } = defineProps<{
@@ -13,8 +16,11 @@ const { answers, result, unit, width, height } = defineProps<{
 }>()
 
 const chart = computed(() => histogram(answers.map(Number), result))
-const top = 84
-const baseline = computed(() => height - 76)
+const svg = ref<SVGElement>()
+const font = useFont(svg)
+const frame = computed((): Box => ({ left: 0, right: width, top: 0, bottom: height }))
+const top = computed(() => (mark.value?.label.box.bottom ?? 36) + 48)
+const baseline = computed(() => caption.value.box.top - 48)
 /** Sets the outliers apart from the axis that the other columns share. */
 const outlierGap = 44
 const margin = 20
@@ -36,46 +42,61 @@ const columns = computed(() => {
   return chart.value.bins.map((bin, i) => ({
     ...bin,
     x: xOf(i),
-    height: ((baseline.value - top) * bin.count) / tallest,
+    height: ((baseline.value - top.value) * bin.count) / tallest,
     isOutlier: !Number.isFinite(bin.to - bin.from),
   }))
 })
 
+function createLabel(text: string, x: number, y: number, fontSize: number, measure = font.value.regular): Label {
+  return { text, x, y, anchor: 'middle', fontSize, maxWidth: width, measure }
+}
+
 /** The axis labels. A label is left out if it would touch one that's already there. */
 const ticks = computed(() => {
-  const centered = ({ x, label }: (typeof columns.value)[number]) => ({ x: x + columnWidth.value / 2, text: label })
+  const tickAt = (text: string, x: number): Placed =>
+    layOutLabel(createLabel(text, x, baseline.value + 24, 24), frame.value)
+  const centered = ({ x, label }: (typeof columns.value)[number]): Placed => tickAt(label, x + columnWidth.value / 2)
   const regular = columns.value.filter(({ isOutlier }) => !isOutlier)
   const edges = regular.flatMap(({ x, from, to }) => [
-    { x, text: formatNumber(from) },
-    { x: x + columnWidth.value, text: formatNumber(to) },
+    tickAt(formatNumber(from), x),
+    tickAt(formatNumber(to), x + columnWidth.value),
   ])
   const shown = columns.value.filter(({ isOutlier }) => isOutlier).map(centered)
   const inner = chart.value.isDiscrete ? regular.map(centered) : edges
-  const longest = Math.max(...inner.map(({ text }) => text.length))
-  const spacing = (text: string): number => 7 * (longest + Math.max(longest, text.length)) + 8
-  for (const tick of inner) if (shown.every(({ x, text }) => Math.abs(x - tick.x) >= spacing(text))) shown.push(tick)
+  const widthOf = ({ box }: Placed): number => box.right - box.left
+  const longest = Math.max(...inner.map(widthOf))
+  const spacing = (other: Placed): number => (longest + Math.max(longest, widthOf(other))) / 2 + 12
+  for (const tick of inner) if (shown.every((other) => Math.abs(other.x - tick.x) >= spacing(other))) shown.push(tick)
   return shown
 })
 
+const counts = computed(() => {
+  const labels = columns.value
+    .filter(({ count }) => count > 0)
+    .map(({ count, x, height: rise }) =>
+      createLabel(String(count), x + columnWidth.value / 2, baseline.value - rise - 19, 26, font.value.bold),
+    )
+  return placeLabels(labels, { ...frame.value, top: top.value - 48, bottom: baseline.value })
+})
 const mark = computed(() => {
   if (result === undefined || chart.value.markAt === undefined) return undefined
   const x = xOf(chart.value.markAt)
   const text = strings.votes.result(numberText(result, unit))
-  const halfWidth = 8 * text.length
-  return { x, text, labelX: Math.min(Math.max(x, halfWidth), width - halfWidth) }
+  return { x, label: placeLabels([createLabel(text, x, 0, 30, font.value.bold)], frame.value)[0]! }
 })
 const caption = computed(() => {
   const { median } = chart.value
-  return median === undefined ? '' : strings.votes.median(answers.length, numberText(median, unit))
+  const text = median === undefined ? '' : strings.votes.median(answers.length, numberText(median, unit))
+  return placeLabels([createLabel(text, width / 2, height, 24)], frame.value)[0]!
 })
 const description = computed(() => {
-  const counts = chart.value.bins.filter(({ count }) => count > 0).map(({ label, count }) => `${label}: ${count}`)
-  return [caption.value, mark.value?.text, counts.join(', ')].filter(Boolean).join('. ')
+  const bins = chart.value.bins.filter(({ count }) => count > 0).map(({ label, count }) => `${label}: ${count}`)
+  return [caption.value.text, mark.value?.label.text, bins.join(', ')].filter(Boolean).join('. ')
 })
 </script>
 
 <template>
-  <svg class="vote-histogram" :viewBox="`0 0 ${width} ${height}`" role="img" :aria-label="description">
+  <svg ref="svg" class="vote-histogram" :viewBox="`0 0 ${width} ${height}`" role="img" :aria-label="description">
     <g v-for="column of columns" :key="column.label">
       <rect
         :class="{ 'is-outlier': column.isOutlier }"
@@ -88,15 +109,13 @@ const description = computed(() => {
       <path class="axis" :d="`M${column.x} ${baseline + 1}h${columnWidth}`" />
     </g>
     <g v-if="mark" class="mark">
-      <path class="halo" :d="`M${mark.x} 40V${baseline}`" />
-      <path :d="`M${mark.x} 40V${baseline + 8}`" />
-      <text :x="mark.labelX" y="28">{{ mark.text }}</text>
+      <path class="halo" :d="`M${mark.x} ${top - 44}V${baseline}`" />
+      <path :d="`M${mark.x} ${top - 44}V${baseline + 8}`" />
+      <ChartLabel class="direct" :label="mark.label" />
     </g>
-    <template v-for="{ label, count, x, height: rise } of columns" :key="label">
-      <text v-if="count > 0" class="count" :x="x + columnWidth / 2" :y="baseline - rise - 10">{{ count }}</text>
-    </template>
-    <text v-for="{ x, text } of ticks" :key="x" :x="x" :y="baseline + 32">{{ text }}</text>
-    <text class="caption" :x="width / 2" :y="height - 8">{{ caption }}</text>
+    <ChartLabel v-for="(label, i) of counts" :key="i" class="direct count" :label />
+    <ChartLabel v-for="label of ticks" :key="label.x" :label />
+    <ChartLabel class="caption" :label="caption" />
   </svg>
 </template>
 
@@ -118,20 +137,12 @@ rect {
 }
 text {
   fill: var(--ink);
-  font-size: 24px;
-  text-anchor: middle;
 }
-.count {
-  font-size: 26px;
-  font-weight: 700;
-  paint-order: stroke;
-  stroke: var(--paper);
-  stroke-linejoin: round;
+.vote-histogram .count {
   stroke-width: 10;
 }
 .caption {
   fill: var(--soft);
-  font-size: 22px;
 }
 .mark path {
   stroke: var(--ink);
@@ -140,9 +151,5 @@ text {
 .mark .halo {
   stroke: var(--paper);
   stroke-width: 11;
-}
-.mark text {
-  font-size: 30px;
-  font-weight: 700;
 }
 </style>

@@ -1,31 +1,18 @@
 <!-- Shows free-text answers as a word cloud. A word's size and color reflect how many people sent it. -->
 <script setup lang="ts">
-import { useEventListener } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import { countWords, type WordCount } from '../../shared/count-words.ts'
+import { useFont } from '../page/use-font.ts'
 import { strings } from './strings.ts'
 import { countFontSize, layOutCloud, lineHeight } from './cloud-layout.ts'
 
 const { answers, width, height } = defineProps<{ answers: readonly string[]; width: number; height: number }>()
 defineEmits<{ select: [word: WordCount] }>()
 
-const fontFamily = "'Bricolage Grotesque Variable', 'Atkinson Hyperlegible Next Variable', sans-serif"
-const canvas = document.createElement('canvas').getContext('2d')
-/** A web font loads one script at a time, on first use, and each load changes the measurements. */
-const fontLoads = ref(0)
-useEventListener(document.fonts, 'loadingdone', () => fontLoads.value++)
-
-function measure(text: string): number {
-  if (canvas === null) return 0.6 * text.length
-  canvas.font = `700 100px ${fontFamily}`
-  return canvas.measureText(text).width / 100
-}
-
+const svg = ref<SVGElement>()
+const font = useFont(svg)
 const words = computed(() => countWords(answers))
-const placed = computed(() => {
-  void fontLoads.value
-  return layOutCloud(words.value, { width, height: height - 30, measure })
-})
+const placed = computed(() => layOutCloud(words.value, { width, height: height - 30, measure: font.value.heading }))
 
 function tierOf({ times }: WordCount): string {
   if (times === 1) return 'is-single'
@@ -35,6 +22,7 @@ function tierOf({ times }: WordCount): string {
 
 <template>
   <svg
+    ref="svg"
     class="word-cloud"
     :viewBox="`${-width / 2} ${15 - height / 2} ${width} ${height}`"
     role="img"
@@ -45,7 +33,7 @@ function tierOf({ times }: WordCount): string {
       :key="word.text"
       class="word"
       :class="tierOf(word)"
-      :style="{ transform: `translate(${word.x}px, ${word.y}px)`, fontFamily }"
+      :style="{ transform: `translate(${word.x}px, ${word.y}px)` }"
       @dblclick="$emit('select', word)"
     >
       <!-- A nested SVG clips its content, so that stacked accents can't cover other words. -->
@@ -54,7 +42,7 @@ function tierOf({ times }: WordCount): string {
           v-for="(line, i) of word.lines"
           :key="i"
           class="line"
-          :x="8 + (word.fontSize * Math.max(...word.lines.map(measure))) / 2"
+          :x="8 + (word.fontSize * Math.max(...word.lines.map(font.heading))) / 2"
           :y="6 + (i + 0.5) * lineHeight * word.fontSize"
           :style="{ fontSize: `${word.fontSize}px` }"
           v-text="line"
@@ -85,6 +73,7 @@ text {
   text-anchor: middle;
 }
 .word {
+  font-family: var(--font-heading);
   fill: var(--ink);
   font-optical-sizing: none;
   font-weight: 700;

@@ -1,5 +1,6 @@
 /** Lays out a word cloud. It uses no randomness, so every screen shows the same cloud. */
 import type { WordCount } from '../../shared/count-words.ts'
+import { wrap } from '../charts/labels.ts'
 
 /** A word's box in pixels. `x` and `y` are its center, relative to the center of the cloud. */
 export interface PlacedWord extends WordCount {
@@ -38,7 +39,7 @@ const gap = { x: 22, y: 4 }
  */
 export function layOutCloud(words: readonly WordCount[], options: CloudOptions): readonly PlacedWord[] {
   const wrapped = words.slice(0, maxWords).map((word) => {
-    const lines = wrap(word.text, options.measure)
+    const lines = wrap(word.text, maxLineEms, options.measure, 1.5 * maxLineEms)
     return { ...word, lines, ems: Math.max(...lines.map(options.measure)) }
   })
   const spots = spotsByDistance(options)
@@ -88,22 +89,4 @@ function isFree({ x, y }: Point, { width, height }: Size, placed: readonly Place
       Math.abs(y - other.y) >= (height + other.height) / 2 + gap.y ||
       Math.abs(x - other.x) >= (width + other.width) / 2 + gap.x,
   )
-}
-
-/** Breaks between words, including in scripts without spaces. Only a word that's longer than a line is split. */
-function wrap(text: string, measure: CloudOptions['measure']): readonly string[] {
-  if (measure(text) <= maxLineEms) return [text]
-  const split = (whole: string, granularity: 'word' | 'grapheme'): string[] =>
-    Array.from(new Intl.Segmenter('en', { granularity }).segment(whole), ({ segment }) => segment)
-  const pieces = split(text, 'word').flatMap((word) =>
-    measure(word) > 1.5 * maxLineEms ? split(word, 'grapheme') : word,
-  )
-  const lines = ['']
-  for (const piece of pieces) {
-    const line = lines.at(-1)!
-    const startsLine = line !== '' && !/^[\s\p{P}]$/u.test(piece) && measure(line + piece) > maxLineEms
-    if (startsLine) lines.push(piece)
-    else lines[lines.length - 1] = line + piece
-  }
-  return lines.map((line) => line.trim())
 }

@@ -81,12 +81,16 @@ b {
 }
 
 .arena-bars :deep(.bar-chart) {
-  grid-template-columns: fit-content(42%) minmax(0, 1fr) min(var(--margin), 7em);
+  grid-template-columns: fit-content(42%) minmax(0, 1fr);
 }
 
 /* Fixed columns give both axes the same length. */
 .is-paired :deep(.bar-chart) {
-  grid-template-columns: 42% minmax(0, 1fr) 4.5em;
+  grid-template-columns: 42% minmax(0, 1fr);
+}
+
+.is-paired :deep(.bar-chart > *) {
+  --margin: 4.5em;
 }
 
 .arena-certainty {

@@ -46,7 +46,7 @@ test.each(decks)(
         .soft({ down: Math.max(down, 1), right: Math.max(right, 1) }, `${slide} overflows by this many pixels`)
         .toEqual({ down: 1, right: 1 })
       expect.soft(faults, slide).toEqual([])
-      expect.soft(clutter, `the last beat of ${slide}`).toEqual([])
+      expect.soft(clutter, `the text of ${slide}`).toEqual([])
       expect.soft(demo ?? workingDemo, `the demo of ${slide}`).toEqual(workingDemo)
     }
     expect(visitor.errors.splice(0)).toEqual([])

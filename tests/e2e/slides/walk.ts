@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { wcagTags, seriousViolationsScript } from '../support/axe.ts'
-import { legibilityScript } from './legibility.ts'
+import { collisionsScript, legibilityScript } from './legibility.ts'
 import type { Scheme } from '../support/visitor.ts'
 
 /** The result of inspecting one slide of the built course. */
@@ -10,7 +10,7 @@ export interface SlideInspection {
   readonly right: number
   /** Accessibility violations. See {@link seriousViolationsScript}. */
   readonly faults: readonly string[]
-  /** The controls and small text on a demo's last beat. */
+  /** The controls and small text on a demo's last beat, and the texts that collide in a chart. */
   readonly clutter: readonly string[]
   /** Undefined if the slide has no demo. */
   readonly demo: DemoInspection | undefined
@@ -118,7 +118,7 @@ const script = (slide: number, scheme: Scheme): string => `(async () => {
     down: Math.max(box.scrollHeight, box.offsetHeight) - frameBox.clientHeight,
     right: Math.max(box.scrollWidth, box.offsetWidth) - frameBox.clientWidth,
     faults,
-    clutter,
+    clutter: [...clutter, ...(${collisionsScript})(box)],
     demo: played,
   }
 })()`

@@ -40,10 +40,11 @@ test.each([
 })
 
 test('a mark is a point with both coordinates and a rule with one, even at zero', () => {
-  const chart = plot({ marks: [{ x: 0 }, { y: 0 }, { y: 136, side: 'left' }, { x: 160, y: 0 }] })
+  const marks = [{ x: 0 }, { y: 0 }, { y: 136, side: 'left' }, { x: 160, y: 0 }]
+  const chart = plot({ marks: marks.map((mark) => ({ ...mark, label: 'a' })) })
   expect(attributesOf(chart, '.rule', 'd')).toEqual(['M0 0V272', 'M0 272H640', 'M0 136H640'])
   expect(chart.get('circle').attributes()).toMatchObject({ cx: '160', cy: '272' })
-  expect(attributesOf(chart, 'text', 'x')).toEqual(['0', '640', '0', '160'])
+  expect(attributesOf(chart, 'tspan', 'x')).toEqual(['9.6', '630.4', '9.6', '160'])
 })
 
 test('labels each line once, and moves apart the labels that would overlap', () => {
@@ -51,12 +52,12 @@ test('labels each line once, and moves apart the labels that would overlap', () 
     series: [{ points, label: 'a', labelAt: [0, 68] }, { points }, { points, label: 'b' }, { points, label: 'c' }],
   })
   expect(textsOf(chart, 'text')).toEqual(['a', 'b', 'c'])
-  expect(attributesOf(chart, 'text', 'y')).toEqual(['204', '136', '155.2'])
+  expect(attributesOf(chart, 'tspan', 'y').map(Math.round)).toEqual([204, 136, 155])
 })
 
 test('automatic axes cover the marks as well as the data', () => {
   const chart = plot({ x: {}, y: {}, series: [{ points: [[1, 1]] }], marks: [{ x: 10 }, { y: 4 }], isSparkline: false })
-  expect(textsOf(chart, '.axes g').join(' ')).toBe('0 1 2 3 4 0 2 4 6 8 10')
+  expect(textsOf(chart, '.axes text').join(' ')).toBe('0 1 2 3 4 0 2 4 6 8 10')
 })
 
 test('a bar adds up its parts and stays inside the axis', async () => {
@@ -67,12 +68,12 @@ test('a bar adds up its parts and stays inside the axis', async () => {
     { value: -1 },
   ]
   const chart = mount(BarChart, { props: { label: '', rows, x: { domain: [0, 8], ticks: [0, 4] } } })
-  expect(stylesOf(chart, '.bar', 'width')).toEqual(['50%', '25%', '100%', '0%'])
+  expect(stylesOf(chart, '.bar', '--share')).toEqual(['0.5', '0.25', '1', '0'])
   expect(stylesOf(chart, '.bar > div', 'flex-grow').slice(0, 2)).toEqual(['0.25', '0.75'])
   expect(textsOf(chart, '.lane')).toEqual(['4', 'two note', '20', '-1'])
   expect(stylesOf(chart, '.ticks span', 'left')).toEqual(['0%', '50%'])
   await chart.setProps({ rows: rows.slice(0, 2), x: {} })
-  expect(stylesOf(chart, '.bar', 'width')).toEqual(['100%', '50%'])
+  expect(stylesOf(chart, '.bar', '--share')).toEqual(['1', '0.5'])
 })
 
 test('a row chart reads numbers from text, outlines the first series, and names each series once', () => {
@@ -86,5 +87,5 @@ test('a row chart reads numbers from text, outlines the first series, and names 
     },
   })
   expect(textsOf(chart, '.bar-row')).toEqual(['A 2,000 ms old', '500 ms new', 'B 1,000 ms', '0 ms'])
-  expect(stylesOf(chart, '.is-outlined', 'width')).toEqual(['100%', '50%'])
+  expect(stylesOf(chart, '.is-outlined', '--share')).toEqual(['1', '0.5'])
 })

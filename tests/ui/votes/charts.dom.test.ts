@@ -9,8 +9,8 @@ import { joinRoom } from '../support/room.ts'
 test('a histogram scales to its tallest column, sets the outliers apart, and marks a result of zero', () => {
   const answers = ['-900', '0', '1', '1', '1', '1', '2', '2', '900']
   const chart = mount(VoteHistogram, { props: { answers, result: 0, unit: 's', width: 628, height: 360 } })
-  expect(attributesOf(chart, 'rect', 'height')).toEqual(['50', '50', '200', '100', '50'])
-  expect(attributesOf(chart, '.count', 'x')).toEqual(['70', '214', '314', '414', '558'])
+  expect(attributesOf(chart, 'rect', 'height').map(Math.round)).toEqual([50, 50, 202, 101, 50])
+  expect(attributesOf(chart, '.count tspan', 'x')).toEqual(['70', '214', '314', '414', '558'])
   expect(chart.findAll('.is-outlier')).toHaveLength(2)
   expect(chart.get('.halo').attributes('d')).toMatch(/^M214 /)
   expect(textsOf(chart, 'text:not(.count)')).toEqual([

@@ -1,9 +1,11 @@
 <!-- The result of each labeled beat so far, as large numbers over bars on a shared scale. -->
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { isolate } from '../../../shared/text-direction.ts'
 import type { ResultColumn } from '../../../recording/beats.ts'
 import { colorOf } from '../../figures/tone-color.ts'
+import { useFit } from '../../page/use-fit.ts'
+import { useFont } from '../../page/use-font.ts'
 import type { BeatValues } from '../../player/beat-runs.ts'
 import type { Player } from '../../player/use-player.ts'
 import { formatQuantity, readValue, type Reading } from './beat-text.ts'
@@ -32,6 +34,7 @@ const columns = computed(() => {
     const max = column.max ?? (column.limit ? 2 * column.limit : undefined) ?? (readings[0]?.isShare ? 1 : undefined)
     return {
       column,
+      readings,
       label:
         column.label ?? player.scenario.value.measures.find(({ name }) => name === column.value)?.label ?? column.value,
       color: colorOf(column.tone),
@@ -69,6 +72,16 @@ const scales = computed(() =>
   columns.value.map(({ max }, i) => Math.max(max, ...rows.value.map(({ readings }) => readings[i]?.number || 0))),
 )
 
+const frame = ref<HTMLElement>()
+useFit(frame)
+const font = useFont(frame)
+/** The width of the longest amount, including those of later beats, so that the numbers keep their size. */
+const amountEms = computed(() => {
+  const readings = [...columns.value, ...rows.value].flatMap((each) => each.readings)
+  // Tabular digits are all as wide as a zero.
+  return Math.max(1, ...readings.map((reading) => font.value.heading(reading?.text.replace(/\d/g, '0') ?? '')))
+})
+
 /** A value that's missing can't meet a limit. */
 const meets = (reading: Reading, limit: number): boolean => reading.number <= limit
 
@@ -80,13 +93,14 @@ function colorFor({ limit }: ResultColumn, reading: Reading | undefined, usual: 
 
 <template>
   <div
+    ref="frame"
     class="beat-results"
     :class="{
       'is-horizontal': isHorizontal,
       'is-dense': rows.length + Number(beats.showsControls.value) > 3,
       'is-crowded': beats.showsControls.value && rows.length > 4,
     }"
-    :style="{ '--columns': results.length }"
+    :style="{ '--columns': results.length, '--amount-ems': amountEms }"
   >
     <div v-if="!isHorizontal" class="cells headings" aria-hidden="true">
       <b v-for="{ label, color } of columns" :key="label" :style="hasRowTones ? {} : { color }">{{ isolate(label) }}</b>
@@ -131,13 +145,16 @@ function colorFor({ limit }: ResultColumn, reading: Reading | undefined, usual: 
 <style scoped>
 .beat-results {
   --amount: 58px;
+  /* The numbers shrink faster than the labels, which are small to begin with. */
+  --fitted-amount: calc(var(--amount) * var(--fit, 1) * var(--fit, 1));
   display: flex;
   width: calc(190px + 110px * var(--columns));
   min-height: 0;
   flex-direction: column;
   justify-content: center;
-  font-size: 24px;
-  line-height: 28px;
+  font-size: calc(24px * var(--fit, 1));
+  line-height: calc(28 / 24);
+  overflow-wrap: break-word;
 }
 .is-dense {
   --amount: 40px;
@@ -150,6 +167,9 @@ function colorFor({ limit }: ResultColumn, reading: Reading | undefined, usual: 
   grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
   gap: 18px;
 }
+.cells > div {
+  container-type: inline-size;
+}
 .headings {
   align-items: end;
   padding: 0 14px 8px;
@@ -157,7 +177,6 @@ function colorFor({ limit }: ResultColumn, reading: Reading | undefined, usual: 
 .result {
   display: flex;
   min-width: 0;
-  min-height: 0;
   flex: 0 1 164px;
   flex-direction: column;
   justify-content: center;
@@ -172,11 +191,10 @@ function colorFor({ limit }: ResultColumn, reading: Reading | undefined, usual: 
 }
 .amount {
   font-family: var(--font-heading);
-  font-size: var(--amount);
+  font-size: clamp(1em, 100cqi / var(--amount-ems), var(--fitted-amount));
   font-variant-numeric: tabular-nums;
   font-weight: 700;
   line-height: 1.1;
-  white-space: nowrap;
 }
 .limit {
   position: absolute;
@@ -186,7 +204,7 @@ function colorFor({ limit }: ResultColumn, reading: Reading | undefined, usual: 
 .track {
   position: relative;
   display: flex;
-  height: calc(var(--amount) / 4);
+  height: calc(var(--fitted-amount) / 4);
 }
 .track.is-visible {
   background: var(--hairline);
@@ -201,9 +219,14 @@ function colorFor({ limit }: ResultColumn, reading: Reading | undefined, usual: 
   gap: 12px;
 }
 .is-horizontal .result {
+  min-height: 0;
   flex: 1 1 0;
   justify-content: start;
   padding-block: 8px;
+}
+.is-horizontal .cells {
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 4.5em), 1fr));
+  row-gap: 4px;
 }
 .is-horizontal .amount {
   margin-right: 10px;

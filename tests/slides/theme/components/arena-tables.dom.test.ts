@@ -24,7 +24,7 @@ test('highlights everyone who may have won, on a scale that tables with the same
   const tables = [table, { ...table, rows: [rowOf('Ed', 200)] }, { score: { unit: 's' }, rows: [rowOf('Fay', 900)] }]
   const chart = mount(ArenaBars, { props: { table, tables } })
   expect(textsOf(chart, '.bar-row')).toEqual(['1–2. Ada 80', '1–2. Bo 20', '3. Cy 0', '4. Di out'])
-  expect(stylesOf(chart, '.bar', 'width')).toEqual(['40%', '10%', '0%', '0%'])
+  expect(stylesOf(chart, '.bar', '--share')).toEqual(['0.4', '0.1', '0', '0'])
   expect(
     chart
       .getComponent({ name: 'BarChart' })
