@@ -94,12 +94,6 @@ export const glossary: readonly Term[] = [
     meaning: 'Encoding data as n fragments so that any k of them are enough to reconstruct it.',
   },
   {
-    term: 'data availability sampling',
-    also: ['DAS'],
-    meaning:
-      'Downloading a few random fragments of a block’s erasure-coded data to verify, with high probability, that all of it was published.',
-  },
-  {
     term: 'churn',
     meaning: 'The continual joining and leaving of peers in a network.',
   },

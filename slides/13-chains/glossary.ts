@@ -114,4 +114,10 @@ export const glossary: readonly Term[] = [
     meaning:
       'A system that executes transactions off-chain and posts their data and results to a base chain, which can reject an invalid result.',
   },
+  {
+    term: 'data availability sampling',
+    also: ['DAS'],
+    meaning:
+      'Downloading a few random fragments of a block’s erasure-coded data to verify, with high probability, that all of it was published.',
+  },
 ]
