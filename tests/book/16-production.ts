@@ -1,4 +1,5 @@
 import type { SlotHistory } from '@peerlab/engine/scenarios'
+import { forwardTo } from '../../slides/16-production/components/small-mesh.ts'
 import { copiesByHome } from '../../slides/16-production/views/slot-run.ts'
 import {
   compared,
@@ -21,6 +22,10 @@ function servedByDataCenters(): number {
 }
 
 describeChapter('16-production', [
+  () => {
+    const seconds = forwardTo([1, 2, 3, 4, 5, 6, 7, 8]).map(({ sent, arrived }) => ((arrived - sent) / 1000).toFixed(1))
+    return `the first copy takes ${seconds[0]} seconds and the last one ${seconds.at(-1)}`
+  },
   () => `${servedByDataCenters()} of the 80 homes`,
   () => `from ${missed(large)} to ${missed({ ...large, homeStakers: 0.9 })}`,
   () => `${hasFastPeer(8)} of the time, and a mesh of four only ${hasFastPeer(4)}`,

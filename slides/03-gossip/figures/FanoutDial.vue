@@ -41,10 +41,16 @@ const description = computed(() =>
     )
     .join(' '),
 )
+
+function startOver(): void {
+  fanout.value = 7
+  lossPercent.value = 0
+  seed.value = 7
+}
 </script>
 
 <template>
-  <LiveFigure goal="Reach all 60 with the smallest fanout" :description :status :is-done="isBest">
+  <LiveFigure goal="Reach all 60 with the smallest fanout" :description :status :is-done="isBest" @reset="startOver">
     <template #default="{ width, isNarrow }">
       <svg
         class="figure"

@@ -63,7 +63,7 @@ const description = computed(() =>
 </script>
 
 <template>
-  <LiveFigure goal="Drag the race to its end. Who’s last?" :description :status :is-done="isOver">
+  <LiveFigure goal="Drag the race to its end. Who’s last?" :description :status :is-done="isOver" @reset="round = 6">
     <template #default="{ width, isNarrow }">
       <svg
         class="figure"

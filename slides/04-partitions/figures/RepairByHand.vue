@@ -32,10 +32,20 @@ const description = computed(() =>
     )
     .join(' '),
 )
+
+function startOver(): void {
+  interval.value = 20
+  copies.value = 3
+}
 </script>
 
 <template>
-  <LiveFigure goal="Keep every file, with as few repairs as you can" :description :is-done="lost === 0">
+  <LiveFigure
+    goal="Keep every file, with as few repairs as you can"
+    :description
+    :is-done="lost === 0"
+    @reset="startOver"
+  >
     <template #default="{ width }">
       <svg class="figure" :viewBox="`0 0 ${width} ${bottom + 26}`" role="group" aria-label="Replicas over time">
         <path :d="repairs.map((time) => `M${xOf(time, width)} 38V${bottom}`).join('')" stroke="var(--tone-second)" />

@@ -47,6 +47,7 @@ const description = computed(() => {
     goal="Survive every restart without anchors"
     :description
     :is-done="eclipsesIn(trial) === 0 && !enabled.has('anchors')"
+    @reset="enabled.clear()"
   >
     <template #default="{ width, isNarrow }">
       <svg

@@ -36,6 +36,12 @@ const status = computed(() => {
 const description = computed(
   () => `Alice’s dial: ${dials.value[0]!.outcome}. The browser’s dial: ${dials.value[1]!.outcome}.`,
 )
+
+function startOver(): void {
+  chosen.value = 1
+  hasPeerId.value = true
+  isImpostor.value = false
+}
 </script>
 
 <template>
@@ -44,6 +50,7 @@ const description = computed(
     :description
     :status
     :is-done="isImpostor && dials[1]!.outcome === 'unverified'"
+    @reset="startOver"
   >
     <template #default="{ width, isNarrow }">
       <svg

@@ -22,10 +22,19 @@ const rows = computed(() =>
     text: population > 0 ? `know ${known.length} of ${population}` : 'empty',
   })),
 )
+
+function startOver(): void {
+  you.value = alice
+  k.value = 2
+}
 </script>
 
 <template>
-  <LiveFigure goal="Drag yourself to a peer with the fewest contacts" :is-done="contacts.length === fewest">
+  <LiveFigure
+    goal="Drag yourself to a peer with the fewest contacts"
+    :is-done="contacts.length === fewest"
+    @reset="startOver"
+  >
     <template #default="{ width }">
       <DhtTree
         v-slot="{ x }"

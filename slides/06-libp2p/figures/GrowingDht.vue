@@ -33,10 +33,19 @@ const bars = computed(() =>
   }),
 )
 const pitch = computed(() => Math.min(56, 216 / (bars.value.length - 1)))
+
+function startOver(): void {
+  doublings.value = 4
+  bucketSize.value = 8
+}
 </script>
 
 <template>
-  <LiveFigure goal="Search a million peers in under four hops" :is-done="size > 1e6 && result.mean < 4">
+  <LiveFigure
+    goal="Search a million peers in under four hops"
+    :is-done="size > 1e6 && result.mean < 4"
+    @reset="startOver"
+  >
     <template #default="{ width, isNarrow }">
       <svg
         class="figure"

@@ -24,7 +24,12 @@ const description = computed(
 </script>
 
 <template>
-  <LiveFigure goal="Drag both Sybils nearer to the key than any honest peer" :description :is-done="!dht.isFound">
+  <LiveFigure
+    goal="Drag both Sybils nearer to the key than any honest peer"
+    :description
+    :is-done="!dht.isFound"
+    @reset="sybils = [13, 30]"
+  >
     <template #default="{ width }">
       <DhtTree
         v-slot="{ x }"

@@ -5,7 +5,7 @@ import { facts, useLive } from '@peerlab/ui/figures'
 import { computed } from 'vue'
 import { LossyStreams } from './lossy-streams.ts'
 
-const { model, act } = useLive(() => {
+const { model, act, reset } = useLive(() => {
   const streams = new LossyStreams()
   streams.lose(1)
   streams.advance(2400)
@@ -32,7 +32,12 @@ const stateOf = ({ frames, heldCount }: ReturnType<LossyStreams['lanesOf']>[numb
 </script>
 
 <template>
-  <LiveFigure goal="Tap streams quickly, until all five stall on QUIC" :status :is-done="model.hasJammedQuic">
+  <LiveFigure
+    goal="Tap streams quickly, until all five stall on QUIC"
+    :status
+    :is-done="model.hasJammedQuic"
+    @reset="reset"
+  >
     <template #default="{ width, isNarrow }">
       <svg
         class="figure"

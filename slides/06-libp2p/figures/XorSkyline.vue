@@ -30,10 +30,20 @@ const status = computed(() => {
 
 /** On a phone, only the longest of every four bars gets a value, unless it would touch the peer's. */
 const hasRoom = (id: number): boolean => (id ^ target.value) % 4 === 3 && Math.abs(id - peer.value) > 1
+
+function startOver(): void {
+  target.value = fileKey
+  peer.value = 27
+}
 </script>
 
 <template>
-  <LiveFigure goal="Drag the key and the peer to adjacent leaves with a distance of 31" :status :is-done>
+  <LiveFigure
+    goal="Drag the key and the peer to adjacent leaves with a distance of 31"
+    :status
+    :is-done
+    @reset="startOver"
+  >
     <template #default="{ width, isNarrow }">
       <DhtTree
         v-slot="{ x }"

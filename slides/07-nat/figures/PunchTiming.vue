@@ -29,10 +29,20 @@ const status = computed(() => {
   if (alice.isDropped) return 'Too late. Alice dialed on cue, and Bob’s wall was still shut.'
   return `The packets cross, and both find a hole. Bob waited ${waitMs.value} ms of a ${roundTripMs.value} ms round trip.`
 })
+
+function startOver(): void {
+  roundTripMs.value = 200
+  waitMs.value = 40
+}
 </script>
 
 <template>
-  <LiveFigure goal="Drag Bob’s dial so that both get in" :status :is-done="dials.every(({ isDropped }) => !isDropped)">
+  <LiveFigure
+    goal="Drag Bob’s dial so that both get in"
+    :status
+    :is-done="dials.every(({ isDropped }) => !isDropped)"
+    @reset="startOver"
+  >
     <template #default="{ width }">
       <svg
         class="figure"

@@ -25,7 +25,7 @@ const maxRate = 60
 const trackInset = 84
 /** The scene is laid out for a slide's 24 px text, and the book's is 16 px. */
 const zoom = 1.5
-const { model, act } = useLive(() => new LiveFlood(limit, isShared ? 4 : 24))
+const { model, act, reset } = useLive(() => new LiveFlood(limit, isShared ? 4 : 24))
 const isStarving = computed(() => Math.min(model.value.servedOf(0), model.value.servedOf(1)) <= 2)
 const status = computed(() => {
   const { rate, source } = model.value
@@ -104,6 +104,7 @@ const description = computed(() =>
     :goal="isShared ? 'Crowd out Ana and Ben' : 'Starve one of them anyway'"
     :description
     :is-done="isStarving"
+    @reset="reset"
   >
     <template #default="{ width }">
       <FloodScene class="scene" :scene="sceneOf(width)" node-name="the node" hides-requests role="group">

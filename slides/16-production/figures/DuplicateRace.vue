@@ -9,7 +9,8 @@ import BlockHandle from './BlockHandle.vue'
 import { raceToHome } from './experiments.ts'
 
 const names = ['Alice', 'Bob', 'Carol']
-const times = reactive([2000, 2050, 2150])
+const firstTimes = [2000, 2050, 2150]
+const times = reactive([...firstTimes])
 const idontwant = ref(true)
 const traffic = computed(() => raceToHome(times, idontwant.value))
 const copies = computed(() => traffic.value.filter(({ type, to }) => type === 'publish' && to === 0))
@@ -35,10 +36,20 @@ const status = computed(() => {
   if (copies.value.length > 1) return `${result} A copy that has started can’t be recalled.`
   return `${result} Turn IDONTWANT off. Is the block any later?`
 })
+
+function startOver(): void {
+  idontwant.value = true
+  times.splice(0, times.length, ...firstTimes)
+}
 </script>
 
 <template>
-  <LiveFigure goal="Drag your peers’ blocks until you download only one copy" :status :is-done="copies.length === 1">
+  <LiveFigure
+    goal="Drag your peers’ blocks until you download only one copy"
+    :status
+    :is-done="copies.length === 1"
+    @reset="startOver"
+  >
     <template #default="{ width }">
       <svg
         class="figure"

@@ -9,7 +9,8 @@ const spikeRate = 16
 const left = 32
 
 const spikes = reactive(new Set([1]))
-const policy = reactive({ retries: 2, queueLimit: 10_000 })
+const firstPolicy = { retries: 2, queueLimit: 10_000 }
+const policy = reactive({ ...firstPolicy })
 const periods = computed(() => {
   const rates = Array.from({ length: periodCount }, (_, period) => (spikes.has(period) ? spikeRate : normalRate))
   return serve(rates, policy).map((period, i) => ({ ...period, rate: rates[i]!, start: (i * periodMs) / 1000 }))
@@ -31,6 +32,12 @@ const status = computed(() => {
   if (policy.retries > 0) return 'A retry storm: requests time out in the queue, and their retries keep it full.'
   return 'Busy, but useless. Until the queue drains, the node answers requests that have timed out.'
 })
+
+function startOver(): void {
+  spikes.clear()
+  spikes.add(1)
+  Object.assign(policy, firstPolicy)
+}
 </script>
 
 <template>
@@ -38,6 +45,7 @@ const status = computed(() => {
     goal="Tap a column to add or remove a spike. Keep answering through two"
     :status
     :is-done="spikes.size >= 2 && isHealthy"
+    @reset="startOver"
   >
     <template #default="{ width }">
       <svg class="figure" :viewBox="`0 0 ${width} 356`" role="group" aria-label="Requests and answers over time">

@@ -7,8 +7,9 @@ import SlotAxis from '../components/SlotAxis.vue'
 import { forwardTo } from '../components/small-mesh.ts'
 import { deadlineMs, seconds, timeScale, type TimeScale } from '../components/time-scale.ts'
 
-const mesh = reactive(new Set([1, 2, 3, 4, 5, 6, 7, 8]))
-const copies = computed(() => forwardTo([...mesh]))
+const peers = [1, 2, 3, 4, 5, 6, 7, 8]
+const mesh = reactive(new Set(peers))
+const copies = computed(() => forwardTo(peers.filter((peer) => mesh.has(peer))))
 const onTime = computed(() => copies.value.filter(({ arrived }) => arrived <= deadlineMs).length)
 const rows = computed(() =>
   Array.from({ length: 8 }, (_, row) => {
@@ -33,7 +34,12 @@ const status = computed(() => {
 </script>
 
 <template>
-  <LiveFigure goal="Tap peers to drop or add them. Get the block to five in time" :status :is-done="onTime >= 5">
+  <LiveFigure
+    goal="Tap peers to drop or add them. Get the block to five in time"
+    :status
+    :is-done="onTime >= 5"
+    @reset="peers.forEach((peer) => mesh.add(peer))"
+  >
     <template #default="{ width }">
       <svg class="figure" :viewBox="`0 0 ${width} 422`" role="group" aria-label="Your uploads to eight peers">
         <SlotAxis :scale="scaleFor(width)" :top="28" :bottom="392" />

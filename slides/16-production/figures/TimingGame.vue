@@ -22,10 +22,20 @@ const status = computed(() => {
   if (isDone.value) return `Every vote, with ${seconds(spare.value)} to spare. Would another size get away with it?`
   return `The slowest validator is ready ${seconds(spare.value)} early. You could wait for a higher bid.`
 })
+
+function startOver(): void {
+  published.value = 1500
+  kilobytes.value = 500
+}
 </script>
 
 <template>
-  <LiveFigure goal="Drag the block as late as you can without losing a vote" :status :is-done="isDone">
+  <LiveFigure
+    goal="Drag the block as late as you can without losing a vote"
+    :status
+    :is-done="isDone"
+    @reset="startOver"
+  >
     <template #default="{ width, isNarrow }">
       <svg
         class="figure"

@@ -1,4 +1,5 @@
 /** Operates every interactive figure in the book, as a reader would. */
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { sample } from '../../support/sample.ts'
 import { findDefect } from '../../ui/support/drawing.ts'
@@ -14,6 +15,11 @@ const resetButton = /^(?:Start over|Reset)$/
 
 test('solutions.ts has an entry for each interactive figure, and no others', () => {
   expect(Object.keys(solutions).sort()).toEqual([...new Set(figures.map(({ id }) => id))].sort())
+})
+
+test('every interactive figure has a button that starts over', () => {
+  const lacking = figures.filter(({ file }) => !/@reset=|>\s*Reset\s*</.test(readFileSync(file, 'utf8')))
+  expect(lacking.map(({ id }) => id)).toEqual([])
 })
 
 const solved = sample(figures, ({ id }) => id.startsWith('03-gossip/')).filter(({ id }) => id in solutions)
@@ -41,7 +47,7 @@ describe.each(solved.map((figure) => [figure.id, figure]))('%s', (id, { componen
     expect(reader.isAtGoal, reader.text).toBe(reader.hasGoal)
     expect(reader.text, reader.text).toContain(shows)
     expect(findDefect(reader.picture)).toBeUndefined()
-    if (!(await checkStartOver(reader, firstRender))) return
+    await checkStartOver(reader, firstRender)
 
     // State that survives a reset may not show until the next move.
     await reader.play(moves[0])
@@ -101,11 +107,7 @@ async function isDraggable(reader: Reader, handle: Element): Promise<boolean> {
   return values.size > 1
 }
 
-/** Returns false if the figure has no such button. */
-async function checkStartOver(reader: Reader, firstRender: string): Promise<boolean> {
-  const name = [...reader.controls.keys()].find((each) => resetButton.test(each))
-  if (name === undefined) return false
-  await reader.play(name)
+async function checkStartOver(reader: Reader, firstRender: string): Promise<void> {
+  await reader.play([...reader.controls.keys()].find((each) => resetButton.test(each)))
   expect(reader.picture, 'the figure after starting over').toBe(firstRender)
-  return true
 }

@@ -34,7 +34,7 @@ const { model, reset } = useLive(
   2,
 )
 model.value.simulation.run()
-watch(picked, reset)
+watch(picked, reset, { flush: 'sync' })
 
 function press(peer: number): void {
   if (peer === bob) restarts.value++
@@ -74,6 +74,15 @@ const stateOf = (peer: number): string =>
     model.value.reached.has(peer) ? 'has the news' : 'hasn’t heard',
     honest.value.includes(peer) && 'connected to Bob',
   )
+
+function startOver(): void {
+  sybils.value = isDefended ? 200 : 12
+  ranges.value = 1
+  restarts.value = 0
+  publisher = 12
+  reset()
+  model.value.simulation.run()
+}
 </script>
 
 <template>
@@ -81,6 +90,7 @@ const stateOf = (peer: number): string =>
     :goal="isDefended ? 'Eclipse Bob, who now allows one peer per range' : 'Take all four of Bob’s connections'"
     :status
     :is-done="honest.length === 0"
+    @reset="startOver"
   >
     <template #default="layout">
       <RingStage
