@@ -22,7 +22,7 @@ import { sendJson, sendNotFound, sendText, type Access, type Exchange, type Rout
 import { parseJsonBody, readBody, RejectedRequestError } from './parse-request.ts'
 import { otherSiteRefusal } from './same-origin.ts'
 import { audienceOrigin, notSharedRefusal } from './sharing.ts'
-import { lazyApps, pathOf, type Site } from './site.ts'
+import { addTrailingSlash, lazyApps, pathOf, type Site } from './site.ts'
 import type { App, StageOptions } from '../stage-options.ts'
 import { requestedLab, sendLabCode } from '../labs/workspace.ts'
 import { isLocalUser, workspaceRoutes } from './workspace-routes.ts'
@@ -142,11 +142,6 @@ function answerProbe({ response }: Exchange): void {
 async function switchPresentation({ request, response }: Exchange, { present }: Stage): Promise<void> {
   present(await readBody(request, 100))
   response.writeHead(204).end()
-}
-
-/** The apps load their files by relative URLs. */
-function addTrailingSlash({ response, pathname }: Exchange): void {
-  response.writeHead(302, { location: `${pathname}/` }).end()
 }
 
 function sendRecording(exchange: Exchange, { site, options }: Stage): Promise<void> {

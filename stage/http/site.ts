@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import sirv from 'sirv'
 import { html } from '../../shared/html.ts'
@@ -113,7 +113,10 @@ export class Site {
     const directory = await this.#directoryOf(app, exchange)
     if (directory === undefined) return
     if (app === 'phone') setParticipantCookie(request, response)
-    request.url = pathname.slice(pathOf(app).length - 1)
+    const path = pathname.slice(pathOf(app).length - 1)
+    const isPage = app !== 'decks' && !path.endsWith('/') && existsSync(join(directory, path, 'index.html'))
+    if (isPage) return addTrailingSlash(exchange)
+    request.url = path
     const serve = (this.#fileServers[app] ??= serveDirectory(directory))
     let isMissing = false
     serve(request, response, () => {
@@ -144,6 +147,12 @@ export class Site {
 export function pathOf(app: App): string {
   if (app === 'decks') return '/'
   return app === 'stills' ? `/${localStillsPath}` : `/${app}/`
+}
+
+/** The apps' pages use relative URLs, which resolve correctly only from a path that ends in a slash. */
+export function addTrailingSlash({ request, response, pathname }: Exchange): void {
+  const query = /\?.*/.exec(request.url!)?.[0] ?? ''
+  response.writeHead(302, { location: `${pathname}/${query}` }).end()
 }
 
 function metaTag(attribute: 'name' | 'property', key: string, content: string): string {

@@ -1,5 +1,5 @@
 /** Tests origin checks, input sanitizing, and how the site's pages are served. */
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
@@ -81,6 +81,15 @@ test('serves each app with or without a trailing slash', async () => {
     expect(url).toBe(`${room.url}/${app}/`)
   }
   expect((await fetch(`${room.url}/reading`)).status).toBe(404)
+})
+
+test("adds the slash to a chapter's URL, so that its relative links work", async () => {
+  const book = createTempDir()
+  mkdirSync(join(book, '03-gossip'))
+  writeFileSync(join(book, '03-gossip', 'index.html'), 'Gossip')
+  const room = await openRoom({ read: async () => book })
+  onTestFinished(room.close)
+  expect((await fetch(`${room.url}/read/03-gossip?from=chat`)).url).toBe(`${room.url}/read/03-gossip/?from=chat`)
 })
 
 test('builds an app once on its first request, and returns the error if the build fails', async () => {
