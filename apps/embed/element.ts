@@ -10,6 +10,7 @@ import '../../ui/styles/views.css'
 import '../../ui/styles/controls.css'
 import '../../ui/styles/small-screen.css'
 import './embed.css'
+import './frame.css'
 
 /** All of the bundle's CSS. The build defines this constant (see styles-plugins.ts). */
 declare const peerlabStyles: string

@@ -1,5 +1,14 @@
 import { findScenario, readLink, type RunLink } from '@peerlab/engine'
-import { checkQuotes, type Attributes } from './attributes.ts'
+import { checkQuotes, scenarioOf, type Attributes } from './attributes.ts'
+
+/** Moves the `view` field of an iframe's URL to the attribute of that name, unless it's a parameter of the scenario. */
+export function extractView(attributes: Attributes): Attributes {
+  const { run = '' } = attributes
+  const [field, view = ''] = /(?<=[?&;])view=([^&;]*)/.exec(run) ?? []
+  const scenario = scenarioOf(attributes)
+  if (field === undefined || scenario === undefined || 'view' in findScenario(scenario).parameters) return attributes
+  return { ...attributes, view: attributes.view ?? decodeURIComponent(view), run: run.replace(field, '') }
+}
 
 /** Parses an element's attributes into a run. If they're invalid, throws an error meant for the page's author. */
 export function readRun(attributes: Attributes): RunLink {

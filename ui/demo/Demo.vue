@@ -135,6 +135,7 @@ if (sync !== undefined) {
 const headline = computed(() => props.headline ?? player.scenario.value.presentation.headline)
 const costs = computed(() => props.costs ?? player.scenario.value.presentation.costs)
 const isDrawerOpen = ref(false)
+const shownView = ref(props.view)
 const why = shallowRef<{ readonly about: number | SentPacket; readonly byKeyboard: boolean; readonly number: number }>()
 
 /** Keyboard shortcuts are handled outside the demo's element, so each shortcut has to report the interaction itself. */
@@ -217,7 +218,14 @@ watch(player.recording, (recording, previous) => {
       v-bind="{ beats: story, player, controls, view, intro, results: storyboard?.results, values, arrange, chart }"
       @why="openExplanation"
     />
-    <DemoPicture v-else :player="player" :active="isActive" :view="view" @why="openExplanation" />
+    <DemoPicture
+      v-else
+      :player="player"
+      :active="isActive"
+      :view="view"
+      @why="openExplanation"
+      @view="shownView = $event"
+    />
     <p v-if="!story" class="status" aria-hidden="true">{{ status }}</p>
     <div v-if="showsControls" ref="side" class="side">
       <div v-if="!story" class="panel grow"><DemoChart :player="player" :measure="headline" /></div>
@@ -237,6 +245,7 @@ watch(player.recording, (recording, previous) => {
       class="bar"
       :player="player"
       :can-embed="standalone"
+      :view="shownView"
       @more="isDrawerOpen = !isDrawerOpen"
     />
     <DemoDrawer

@@ -14,6 +14,7 @@ const {
   player,
   hasMore = true,
   mark,
+  view,
   isCompact,
   onSeed,
 } = defineProps<{
@@ -23,6 +24,8 @@ const {
   mark?: number | undefined
   /** Shows a button that copies the HTML for embedding this run in another page. */
   canEmbed?: boolean
+  /** The ID of the view that the embedded run opens in. */
+  view?: string | undefined
   /** Moves all but the play button and the timeline into a menu, so that they don't distract from a chapter's figure. */
   isCompact?: boolean
   /** A listener for `seed` takes over applying the new seed. */
@@ -53,7 +56,7 @@ function nextSpeed(): void {
 }
 
 async function copy(kind: 'link' | 'code'): Promise<void> {
-  const text = kind === 'link' ? buildRunLink(player, playgroundAddress()) : embedCode(player, embedAddress()!)
+  const text = kind === 'link' ? buildRunLink(player, playgroundAddress()) : embedCode(player, embedAddress()!, view)
   uncopiedText.value = undefined
   if (!(await copyText(text))) {
     uncopiedText.value = text

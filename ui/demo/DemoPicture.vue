@@ -19,7 +19,7 @@ const props = defineProps<{
   /** Extra props for that view. */
   viewProps?: object
 }>()
-defineEmits<{ why: [node: number, byKeyboard: boolean] }>()
+const emit = defineEmits<{ why: [node: number, byKeyboard: boolean]; view: [id: string] }>()
 
 const allViews = useViews(
   () => props.player.spec.value,
@@ -41,6 +41,7 @@ useEscape(useTemplateRef('picture'), () => (isEnlarged.value = false), isEnlarge
 const currentView = computed(
   () => views.value?.find(({ id }) => id === selectedId.value) ?? views.value?.[0] ?? network,
 )
+watch(currentView, ({ id }) => emit('view', id))
 </script>
 
 <template>

@@ -28,15 +28,19 @@ export function buildRunLink({ spec, playhead, recording, isCurrent }: LinkSourc
  * Returns the HTML for embedding this run in an iframe.
  *
  * @param embed the base URL of the embed pages, such as `https://example.org/embed`
+ * @param view the ID of the view to open. It's left out if the scenario has a parameter called `view`.
  */
 export function embedCode(
   player: LinkSource & { readonly scenario: { readonly value: Scenario } },
   embed: string,
+  view?: string,
 ): string {
   const title = escapeMarkup(player.scenario.value.title)
   const style = 'width: 100%; height: 720px; border: 0'
+  const keepsView = view !== undefined && !Object.hasOwn(player.scenario.value.parameters, 'view')
   // Each page is a directory, so the trailing slash avoids a redirect.
-  const address = buildRunLink(player, embed).replace('?', '/?')
+  const address =
+    buildRunLink(player, embed).replace('?', '/?') + (keepsView ? `;view=${encodeURIComponent(view)}` : '')
   return `<iframe src="${address}" title="${title}" loading="lazy" allow="clipboard-write" style="${style}"></iframe>`
 }
 

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import '../../../course/modules/module-scenarios.ts'
+import { viewsOf } from '../../../slides/views.ts'
 import DemoBar from '../../../ui/demo/DemoBar.vue'
 import DemoControl from '../../../ui/demo/DemoControl.vue'
 import { initialSpec } from '../../../ui/demo/initial-spec.ts'
@@ -22,6 +23,8 @@ const specs = demo.variants?.map(({ set }) => initialSpec(demo, set)) ?? [initia
 const runs = useRuns(specs, isActive)
 const { first, clock, isBusy } = runs
 const parameterOf = (name: string) => first.scenario.value.parameters[name]!
+/** An unlisted view needs props that an embed doesn't have. */
+const embeddedView = viewsOf(demo.scenario).find(({ id, isUnlisted }) => id === demo.view && !isUnlisted)?.id
 
 /** Some views seek on their own, which doesn't count as the reader running the demo. */
 const isTouched = ref(false)
@@ -70,7 +73,7 @@ watch(
       />
       <slot name="controls" :player="first" />
     </div>
-    <DemoBar v-if="!demo.noPlayback" :player="first" is-compact can-embed @reset="runs.reset()" />
+    <DemoBar v-if="!demo.noPlayback" :player="first" :view="embeddedView" is-compact can-embed @reset="runs.reset()" />
   </RunPlayer>
 </template>
 

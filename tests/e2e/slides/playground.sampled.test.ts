@@ -51,6 +51,15 @@ describe.each(sample(schemes, (scheme) => scheme === 'light'))('in %s mode', (sc
   })
 })
 
+test('the embed code keeps the view that is showing', async () => {
+  const page = await goTo('#/playground/gossip?seed=7')
+  await page.locator('.views').getByRole('button', { name: 'hops' }).click()
+  await page.getByRole('button', { name: strings.copyEmbedCode }).click()
+  await eventually(() => page.evaluate('navigator.clipboard.readText()')).toMatch(
+    /embed\/gossip\/\?seed=7;\S*view=hops"/,
+  )
+})
+
 test('the playground runs scenarios that no slide uses, opens a pasted link, and rejects an invalid one', async () => {
   const page = await goTo('#/playground/gossip')
   // walk.sampled.test.ts covers the other scenarios.

@@ -1,10 +1,11 @@
 /** Tests demos embedded in a third-party page, as an iframe and as a custom element. */
 import type { Server } from 'node:http'
-import { Run } from '@peerlab/engine'
+import { Run, scenarios } from '@peerlab/engine'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createContext } from '../../../cli/shared/context.ts'
 import { builtDemos } from '../../../cli/present/start/build-decks.ts'
+import { sample } from '../../support/sample.ts'
 import { serveStatic } from '../../support/static-server.ts'
 import { eventually } from '../support/demo.ts'
 import { launchBrowser } from '../support/launch-browser.ts'
@@ -61,5 +62,30 @@ test("an embedded demo is unaffected by the host page's CSS, detects a dark back
   expect(await page.evaluate(`getComputedStyle(${word}).fontSize`)).toBe('18px')
   await page.locator('peerlab-demo').last().scrollIntoViewIfNeeded()
   await eventually(() => eventsOf(page)).toEqual([eventsIn(7, 40), eventsIn(8, 20)])
+  await page.close()
+})
+
+const crowded = sample(scenarios, ({ id }) => ['choking', 'eclipse', 'gossip'].includes(id))
+
+test.each(crowded)('$id fits the frame of its embed code, in a column and on a phone', async ({ id }) => {
+  const page = await browser.newPage()
+  await page.goto(`${site.url}${id}/`)
+  await page.locator('.demo[aria-busy=false]').waitFor()
+  for (const width of [680, 358]) {
+    await page.setViewportSize({ width, height: 720 })
+    const size = await page.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]')
+    expect(size).toEqual([width, 720])
+  }
+  await page.close()
+})
+
+test('an embed opens in the view that its URL or its attribute names, and reports an unknown one', async () => {
+  const page = await browser.newPage()
+  await page.goto(`${site.url}gossip/?seed=7;view=hops`)
+  expect(await page.locator('.demo-picture').getAttribute('data-view')).toBe('hops')
+  await page.evaluate(`document.querySelector('peerlab-demo').view = 'hop'`)
+  expect(await page.getByRole('alert').innerText()).toBe(
+    'The scenario "gossip" has no view "hop".\nUse one of these: network, hops, coverage, phones.',
+  )
   await page.close()
 })
