@@ -1,15 +1,19 @@
 /** Runs the examples in the students' and presenters' pages, and compares their sample output with the real output. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { Writable } from 'node:stream'
 import { stripVTControlCharacters } from 'node:util'
 import { compileFunction } from 'node:vm'
 import { explain } from '@peerlab/engine/judging'
 import { simulate } from '@peerlab/engine/testing'
 import { expect, test } from 'vitest'
+import { readChapter } from '../../apps/book/build/chapter-files.ts'
 import { mistakesOf } from '../../cli/grading/lab/contract-of.ts'
 import { findManifest } from '../../cli/grading/lab/manifest.ts'
 import { patchedSolution } from '../../cli/labs/starter/solution-text.ts'
 import { explanationLines, figureLines, sentenceLines } from '../../cli/labs/watch/failure-text.ts'
 import { Output } from '../../cli/shared/output.ts'
+import { projectRoot } from '../../cli/shared/project.ts'
 import { Gossip } from '../../solutions/03-gossip/gossip.ts'
 import { findFailure } from '../../tools/bench/failures/find-failure.ts'
 import { call, peerlab } from '../cli/support/peerlab.ts'
@@ -21,7 +25,7 @@ const pages = ['student-guide', 'concepts', 'debugging', 'playground', 'presenti
 
 /** The other commands need a person, a server, a browser, or many seconds, so they're only parsed. */
 const quickCommand =
-  /^(?:run|scenarios|sweep|plan (?!show talk)|lab (?:next|list|hint|predict|solution|reset|postmortem|dashboard .*--text))/
+  /^(?:run|trace|scenarios|sweep|plan (?!show talk)|lab (?:next|list|hint|predict|solution|reset|postmortem|dashboard .*--text))/
 
 const sections = pages
   .flatMap((name) => [...Map.groupBy(blocksIn(`docs/${name}.md`), ({ heading }) => heading).values()])
@@ -45,6 +49,17 @@ test.each(sections)('the commands under $heading in $page print its sample outpu
     output += stdout
   }
   for (const sample of samples) expect(output).toContain(sample)
+})
+
+test('the guide gives the times of the chapters and the labs that it links to', () => {
+  const links = readFileSync(join(projectRoot, guide), 'utf8').matchAll(
+    /\(\.\.\/(\w+)\/([\w-]+)\/\w+\.md\), (\d+) min/g,
+  )
+  const listed = Array.from(links, ([, dir, id, minutes]) => ({ dir, id, minutes: Number(minutes) }))
+  expect(listed).toHaveLength(12)
+  expect(listed).toEqual(
+    listed.map(({ dir, id }) => ({ dir, id, minutes: (dir === 'labs' ? findManifest(id) : readChapter(id)).minutes })),
+  )
 })
 
 /** Returns a known-wrong solution's failure, as `lab watch` draws it and as `lab check` prints it. */
