@@ -26,12 +26,13 @@ export interface Claim {
   readonly sources: readonly string[]
   /** The `id` of the slide that corrects the claim, or the start of its title. */
   readonly slide: string
-  /** The chapter's section on the claim, as a number from its `replaces` comment. Defaults to the slide's number. */
-  readonly section?: number
   /** An exact quote from that slide or its notes. A test uses it to catch entries that have gone stale. */
   readonly says: string
+  /** A quote from the module's chapter, where it corrects the claim. The glossary links to the section that has it. */
+  readonly passage?: string
 }
 
+/** A glossary entry. It links to the section of its module's chapter that has it in bold, or else that mentions it. */
 export interface Term {
   /** Spelled as in the specs and papers: lowercase, unless it's a proper name or an acronym. */
   readonly term: string
@@ -39,6 +40,11 @@ export interface Term {
   readonly meaning: string
   /** Synonyms and abbreviations that readers might search for. */
   readonly also?: readonly string[]
+}
+
+/** The title and the site-relative path of the section that explains each term and claim, by module. */
+export interface Explanations {
+  readonly [module: string]: { readonly [termOrClaim: string]: { readonly name: string; readonly path: string } }
 }
 
 /** Sources by ID. A slide cites them in its front matter, as in `sources: [demers-1987]`. */

@@ -1,6 +1,7 @@
 <!-- Searches the whole site. -->
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { explanations } from 'virtual:explanations'
 import { siteAddress } from './addresses.ts'
 import { courseEntries, loadManualEntries, type SearchEntry } from './search-entries.ts'
 import { createSearch } from './search-index.ts'
@@ -9,6 +10,9 @@ import { strings } from './strings.ts'
 const input = ref<HTMLInputElement>()
 const searchParams = new URLSearchParams(location.search)
 const query = ref(searchParams.get('q') ?? '')
+// The slides' glossary adds the module of an entry to ask for the section that explains it.
+const explanation = explanations[searchParams.get('module') ?? '']?.[query.value]
+if (explanation?.path !== undefined) location.replace(siteAddress(explanation.path))
 const isFromManual = searchParams.get('from') === 'manual'
 const manual = shallowRef<readonly SearchEntry[] | 'loading' | 'failed'>('loading')
 loadManualEntries().then(

@@ -15,8 +15,8 @@ export async function loadPage(id: string): Promise<() => VNode> {
     }
     case 'glossary.html': {
       const { default: Glossary } = await import('../../slides/theme/pages/Glossary.vue')
-      const { claimSlides } = await import('virtual:claims')
-      return () => h(Glossary, { root, initialSearch, claimSlides })
+      const { explanations } = await import('virtual:explanations')
+      return () => h(Glossary, { root, initialSearch, explanations })
     }
     case 'systems.html': {
       const { default: FieldGuide } = await import('../../slides/theme/pages/FieldGuide.vue')

@@ -1,5 +1,6 @@
 /// <reference types="vite/client" />
 import { scenarios } from '@peerlab/engine'
+import { explanations } from 'virtual:explanations'
 import { entries as sections } from 'virtual:search'
 import { systems } from '../../course/field-guide/index.ts'
 import '../../course/modules/module-scenarios.ts'
@@ -15,6 +16,10 @@ export interface SearchEntry {
   /** Relative to the site root. */
   readonly path: string
   readonly text: string
+  /** A glossary entry's names, or the phrases that a section has in bold. */
+  readonly defines?: readonly string[]
+  /** The path of the section that explains a glossary entry. */
+  readonly explainedAt?: string | undefined
 }
 
 interface Manifest {
@@ -28,12 +33,14 @@ const pageName = (id: (typeof sitePages)[number]['id']): string => sitePages.fin
 
 /** The search entries for everything except the manual. */
 export const courseEntries: readonly SearchEntry[] = [
-  ...courseModules.flatMap(({ glossary }) =>
+  ...courseModules.flatMap(({ id, glossary }) =>
     glossary.map(({ term, also = [], meaning }) => ({
       name: [term, ...also].join(', '),
       about: pageName('glossary'),
       path: `glossary/?search=${encodeURIComponent(term)}`,
       text: meaning,
+      defines: [term, ...also],
+      explainedAt: explanations[id]?.[term]?.path,
     })),
   ),
   ...sections,

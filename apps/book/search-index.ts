@@ -1,5 +1,6 @@
 import { groupBy } from '@peerlab/engine'
 import MiniSearch, { type SearchOptions } from 'minisearch'
+import { nameKey } from '../../slides/term-names.ts'
 import type { SearchEntry } from './search-entries.ts'
 
 export interface SearchHit extends SearchEntry {
@@ -17,10 +18,13 @@ const fillerWords = new Set(
 /** The defaults favor short texts so much that a reading list beats the section that explains the topic. */
 const bm25 = { k: 2, b: 0.2, d: 0.2 }
 
+/** A shorter query is the start of too many terms to guess which one the reader means. */
+const minPrefixLength = 4
+
 const maxResults = 40
 const excerptLength = 180
 
-/** Indexes the entries, and returns a function that searches them, best match first. */
+/** Indexes the entries, and returns a function that searches them. Definitions come first, and then the best matches. */
 export function createSearch(entries: readonly SearchEntry[]): (query: string) => SearchHit[] {
   const index = new MiniSearch({
     fields: ['name', 'about', 'text'],
@@ -41,8 +45,34 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
       const isGuess = queryTerms.some((word) => !terms.some((term) => term.startsWith(word)))
       return { ...entry, rank, isGuess, excerpt: excerptOf(entry.text, terms) }
     })
-    return hits.sort((a, b) => b.rank - a.rank).slice(0, maxResults)
+    const definitions = findDefinitions(entries, query)
+    const others = hits.filter((hit) => !definitions.some(({ path }) => path === hit.path))
+    return [...definitions, ...others.sort((a, b) => b.rank - a.rank)].slice(0, maxResults)
   }
+}
+
+/** Returns the glossary entry that the query names, then its section, and then any other section that defines it. */
+function findDefinitions(entries: readonly SearchEntry[], query: string): SearchHit[] {
+  const words = query.toLowerCase().split(/\s+/)
+  // In "what is proof of work", only the first filler words aren't part of the term.
+  const subject = words.slice(words.findIndex((word) => !fillerWords.has(word))).join(' ')
+  const defining = (isMatch: (key: string) => boolean): SearchEntry[] =>
+    entries.filter(({ defines }) => defines?.map(nameKey).some(isMatch))
+  const prefix = nameKey(subject)
+  const candidates = [
+    ...[query, subject, withoutFiller(query)].map(nameKey).map((name) => defining((key) => key === name)),
+    defining((key) => prefix.length >= minPrefixLength && key.startsWith(prefix))
+      .filter(({ explainedAt }) => explainedAt !== undefined)
+      .slice(0, 1),
+  ]
+  const found = candidates.find(({ length }) => length > 0) ?? []
+  const withSections = found.flatMap((entry) => [entry, ...entries.filter(({ path }) => path === entry.explainedAt)])
+  const names = found.flatMap(({ defines = [] }) => defines.map((name) => name.toLowerCase()))
+  return [...new Set(withSections)].map((entry) => ({
+    ...entry,
+    isGuess: false,
+    excerpt: entry.explainedAt === undefined ? excerptOf(entry.text, [subject, ...names]) : entry.text,
+  }))
 }
 
 function pageOf({ path }: SearchEntry): string {
@@ -57,7 +87,8 @@ function withoutFiller(query: string): string {
 }
 
 function excerptOf(text: string, words: readonly string[]): string {
-  const at = words.map((word) => text.toLowerCase().indexOf(word)).find((index) => index >= 0) ?? 0
+  const wordStarts = ` ${text.toLowerCase().replace(/[(“]/g, ' ')}`
+  const at = words.map((word) => wordStarts.indexOf(` ${word}`)).find((index) => index >= 0) ?? 0
   const from = at < 80 ? 0 : text.indexOf(' ', at - 80) + 1
   const to = from + excerptLength
   return `${from > 0 ? '… ' : ''}${text.slice(from, to)}${to < text.length ? ' …' : ''}`

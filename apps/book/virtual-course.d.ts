@@ -21,6 +21,6 @@ declare module 'virtual:search' {
   export const entries: readonly SearchEntry[]
 }
 
-declare module 'virtual:claims' {
-  export const claimSlides: { readonly [claim: string]: number }
+declare module 'virtual:explanations' {
+  export const explanations: import('../../slides/course-module.ts').Explanations
 }

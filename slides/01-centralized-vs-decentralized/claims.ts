@@ -8,8 +8,8 @@ export const claims: readonly Claim[] = [
     instead: 'That holds only as long as peers upload. If none of them does, every piece comes from the server.',
     sources: ['adar-2000', 'kurose-ross'],
     slide: 'promises',
-    section: 25,
     says: 'no bandwidth bottleneck only as long as peers upload.',
+    passage: 'no bottleneck, as long as peers upload',
   },
   {
     claim: 'Peer-to-peer networks are hard to overload.',
@@ -17,8 +17,8 @@ export const claims: readonly Claim[] = [
     instead: 'That holds if an attacker has to hit many peers. A single peer is easier to overload than a server.',
     sources: ['rfc-5694', 'skype-2010'],
     slide: 'promises',
-    section: 25,
     says: "The network as a whole is hard to overload, but a single node isn't.",
+    passage: 'hard to overload, as long as an attacker has to hit many nodes',
   },
   {
     claim: 'A peer-to-peer network is limited by its weakest hardware.',
@@ -26,8 +26,8 @@ export const claims: readonly Claim[] = [
     instead: 'That holds if every node processes everything, but not if the nodes divide the work.',
     sources: ['rfc-5694'],
     slide: 'promises',
-    section: 25,
     says: 'If every node processes everything',
+    passage: 'only as fast as the weakest hardware',
   },
   {
     claim: 'Napster worked without a server.',
@@ -35,8 +35,8 @@ export const claims: readonly Claim[] = [
     instead: 'Files moved directly between users, but search depended on Napster’s central index.',
     sources: ['napster-2001'],
     slide: 'napster',
-    section: 7,
     says: 'Napster needed its server for search',
+    passage: 'Napster’s answer, in 1999, was a central index',
   },
   {
     claim: 'Kazaa was created after Napster shut down.',
@@ -44,8 +44,8 @@ export const claims: readonly Claim[] = [
     instead: 'Kazaa launched in March 2001, and Napster shut down in July.',
     sources: ['fasttrack-2001', 'napster-end-2001'],
     slide: 'history',
-    section: 7,
     says: 'Kazaa launched in March 2001, before Napster shut down',
+    passage: 'four months before Napster shut down',
   },
   {
     claim: 'SETI@home was a peer-to-peer network.',
@@ -53,8 +53,8 @@ export const claims: readonly Claim[] = [
     instead: 'It was client-server: volunteers downloaded their work from Berkeley until March 31, 2020.',
     sources: ['rfc-5694', 'seti-2020'],
     slide: 'history',
-    section: 7,
     says: 'SETI@home was not peer-to-peer',
+    passage: 'SETI@home borrowed millions of volunteers',
   },
   {
     claim: 'Microsoft centralized Skype as soon as it bought it.',
@@ -62,8 +62,8 @@ export const claims: readonly Claim[] = [
     instead: 'Skype stayed peer-to-peer. Its supernodes moved to hosted machines in 2012, and it closed in May 2025.',
     sources: ['skype-2012', 'skype-2025'],
     slide: 'history',
-    section: 7,
     says: 'Skype stayed peer-to-peer after Microsoft bought it',
+    passage: 'replaced its users’ supernodes',
   },
   {
     claim: 'eMule works without servers.',
@@ -71,8 +71,8 @@ export const claims: readonly Claim[] = [
     instead: 'It launched in 2002 and relied on eD2k servers. Only its Kad network, added in 2004, is serverless.',
     sources: ['emule-2002', 'kad-2004'],
     slide: 'history',
-    section: 7,
     says: 'eMule started in 2002 with eD2k servers and added Kad in 2004',
+    passage: 'eMule began with index servers',
   },
   {
     claim: 'In a peer-to-peer network, every node has a copy of everything.',
@@ -80,8 +80,8 @@ export const claims: readonly Claim[] = [
     instead: 'A Bitcoin full node downloads the whole chain, but no peer in a file-sharing network has every file.',
     sources: ['nakamoto-2008', 'rfc-5694'],
     slide: 'index-placement',
-    section: 7,
     says: 'each full node downloads the whole chain. In the other networks on this slide, no peer has everything',
+    passage: 'every full node downloads one shared record',
   },
   {
     claim: 'Mastodon is a peer-to-peer network.',
@@ -89,8 +89,8 @@ export const claims: readonly Claim[] = [
     instead: 'Mastodon is federated: users are clients of a server, and the servers talk to each other.',
     sources: ['mastodon'],
     slide: 'index-placement',
-    section: 7,
     says: 'Its users are clients of a server, and the servers talk to each other',
+    passage: 'Mastodon is federated',
   },
   {
     claim: 'BitTorrent no longer uses servers.',
@@ -98,8 +98,8 @@ export const claims: readonly Claim[] = [
     instead: 'Trackers still exist. They list the peers in a swarm, but not which pieces they have.',
     sources: ['bep-3'],
     slide: 'central-components',
-    section: 26,
     says: 'trackers still exist. They list the peers in a swarm, but not which pieces they have',
+    passage: 'it still has servers called trackers',
   },
   {
     claim: 'Every Tor user relays traffic for other users.',
@@ -107,8 +107,8 @@ export const claims: readonly Claim[] = [
     instead: 'Volunteers run the relays, and directory authorities sign the list of them.',
     sources: ['tor-intro'],
     slide: 'central-components',
-    section: 26,
     says: 'ordinary users do not relay',
+    passage: 'runs on volunteers’ relays',
   },
   {
     claim: 'Storj has no central components.',
@@ -116,7 +116,7 @@ export const claims: readonly Claim[] = [
     instead: 'Storage nodes hold the pieces, but satellites track where each file’s pieces are.',
     sources: ['storj'],
     slide: 'central-components',
-    section: 26,
     says: "a satellite tracks where each file's pieces are stored",
+    passage: 'servers called satellites',
   },
 ]

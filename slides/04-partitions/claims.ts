@@ -1,4 +1,4 @@
-/** Common misconceptions about this module's topics, and the slides that correct them. */
+/** Common misconceptions about this module's topics, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -9,8 +9,8 @@ export const claims: readonly Claim[] = [
       'Partitions aren’t optional. During a partition, a system must give up consistency or availability. The rest of the time it can have both.',
     sources: ['gilbert-2002', 'brewer-2012'],
     slide: 'cap-theorem',
-    section: 8,
     says: 'You can’t opt out of partitions.',
+    passage: '“choose two of three,” which is misleading',
   },
   {
     claim: 'A file survives only if some peer has a full copy.',
@@ -18,8 +18,8 @@ export const claims: readonly Claim[] = [
     instead: 'A full copy is sufficient but not necessary. It’s enough if every piece is on some peer.',
     sources: ['cohen-2003'],
     slide: 'pieces',
-    section: 20,
     says: 'A full copy is sufficient but not necessary.',
+    passage: 'Nobody has the file, and yet the file is there',
   },
   {
     claim: 'One surviving copy is enough for any data.',
@@ -28,8 +28,8 @@ export const claims: readonly Claim[] = [
       'That holds for immutable data. For a mutable value, you can’t tell whether the surviving copy is the latest version.',
     sources: ['gilbert-2002'],
     slide: 'latest-version',
-    section: 21,
     says: 'No node can tell whether its copy is the latest',
+    passage: 'even a complete copy isn’t enough',
   },
   {
     claim: 'Erasure coding is always better than replication.',
@@ -38,7 +38,7 @@ export const claims: readonly Claim[] = [
       'At twice the file’s size, erasure coding is better only if peers are online most of the time. More storage lowers that threshold.',
     sources: ['rodrigues-2005', 'weatherspoon-2002'],
     slide: 'erasure-coding',
-    section: 23,
     says: 'two replicas give 75%, and 16 of 32 fragments give 57%',
+    passage: 'the humble replicas take the lead',
   },
 ]

@@ -1,4 +1,4 @@
-/** Common misconceptions about this deck's topics, and the slides that correct them. */
+/** Common misconceptions about this deck's topics, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -8,8 +8,8 @@ export const claims: readonly Claim[] = [
     instead: "QUIC, WebTransport, and WebRTC run over UDP, but raw UDP isn't a libp2p transport.",
     sources: ['libp2p-connections', 'libp2p-quic'],
     slide: 'browser-transports',
-    section: 11,
     says: 'A libp2p connection must be reliable, secure, and multiplexed',
+    passage: 'Raw UDP has none of them',
   },
   {
     claim: 'libp2p multiplexes TCP connections with mplex.',
@@ -18,8 +18,8 @@ export const claims: readonly Claim[] = [
       'mplex is deprecated in favor of yamux, partly because it has no flow control. Ethereum still requires it over TCP.',
     sources: ['libp2p-mplex', 'consensus-specs'],
     slide: 'head-of-line-blocking',
-    section: 19,
     says: 'mplex is deprecated',
+    passage: 'deprecated the older mplex multiplexer',
   },
   {
     claim: 'An encrypted connection is safe from a man-in-the-middle attack.',
@@ -28,8 +28,8 @@ export const claims: readonly Claim[] = [
       "That's true only if the handshake also authenticates the peer. In libp2p, each side signs its Noise key with the key behind its peer ID.",
     sources: ['libp2p-noise'],
     slide: 'noise',
-    section: 16,
     says: 'Encryption without authentication is useless',
+    passage: 'each peer signs its Noise key',
   },
   {
     claim: 'You create a libp2p node with Libp2p.create and the packages libp2p-tcp, libp2p-mplex, and libp2p-noise.',
@@ -37,8 +37,8 @@ export const claims: readonly Claim[] = [
     instead: 'Current versions use createLibp2p with @libp2p/tcp, @libp2p/yamux, and @libp2p/noise.',
     sources: ['js-libp2p'],
     slide: 'dial-code',
-    section: 18,
     says: 'Libp2p.create is gone',
+    passage: 'Older tutorials call Libp2p.create',
   },
   {
     claim: 'In Kademlia, a request is forwarded from peer to peer until it reaches the key.',
@@ -47,8 +47,8 @@ export const claims: readonly Claim[] = [
       'Lookups are iterative: the requester queries each peer itself and gets back the addresses of closer peers.',
     sources: ['maymounkov-2002', 'libp2p-kad-dht'],
     slide: 'lookup',
-    section: 23,
     says: 'No peer forwards the request',
+    passage: 'nobody forwarded anything',
   },
   {
     claim: 'A lookup with few hops is fast.',
@@ -56,8 +56,8 @@ export const claims: readonly Claim[] = [
     instead: 'Hops follow IDs rather than geography, so each one may cross an ocean.',
     sources: ['maymounkov-2002'],
     slide: 'lookup-latency',
-    section: 27,
     says: 'A low hop count doesn’t mean low latency',
+    passage: 'Hops are few, but they aren’t short',
   },
   {
     claim: 'The BitTorrent DHT stores files.',
@@ -65,8 +65,8 @@ export const claims: readonly Claim[] = [
     instead: 'It stores the addresses of the peers that take part in a torrent.',
     sources: ['bep-5'],
     slide: 'provider-records',
-    section: 28,
     says: 'BitTorrent’s DHT stores peer addresses, not files',
+    passage: 'to find the peers in a swarm without a tracker',
   },
   {
     claim: 'Files in IPFS stay there forever.',
@@ -74,7 +74,7 @@ export const claims: readonly Claim[] = [
     instead: 'The DHT stores only provider records. The file itself is available only while some node keeps a copy.',
     sources: ['libp2p-kad-dht'],
     slide: 'provider-records',
-    section: 28,
     says: 'IPFS doesn’t replicate content automatically',
+    passage: 'The file itself never enters the DHT',
   },
 ]

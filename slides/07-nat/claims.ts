@@ -1,4 +1,4 @@
-/** Common misconceptions about NAT traversal, and the slides that correct them. */
+/** Common misconceptions about NAT traversal, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -8,8 +8,8 @@ export const claims: readonly Claim[] = [
     instead: 'Mapping and filtering are independent behaviors with three options each, so there are nine types.',
     sources: ['rfc-4787', 'rfc-5780'],
     slide: 'nat-types',
-    section: 8,
     says: 'They conflate mapping with filtering and leave five types unnamed.',
+    passage: 'they blur two separate decisions',
   },
   {
     claim: 'STUN gets you through a NAT.',
@@ -17,8 +17,8 @@ export const claims: readonly Claim[] = [
     instead: "STUN only tells a host its public endpoint. It doesn't relay traffic or open the NAT to other peers.",
     sources: ['rfc-8489'],
     slide: 'stun',
-    section: 10,
     says: "STUN doesn't relay traffic, and it doesn't open your NAT to other peers.",
+    passage: 'an address isn’t an invitation',
   },
   {
     claim: 'Hole punching works much worse over TCP than over UDP.',
@@ -27,8 +27,8 @@ export const claims: readonly Claim[] = [
       "With DCUtR's synchronized timing, both succeed in about 70% of the attempts that reach the punching stage.",
     sources: ['trautwein-2025'],
     slide: 'field-results',
-    section: 20,
     says: "with DCUtR's timing, there's no difference",
+    passage: 'TCP did as well as QUIC',
   },
   {
     claim: 'Behind carrier-grade NAT, hole punching is impossible.',
@@ -37,8 +37,8 @@ export const claims: readonly Claim[] = [
       'It breaks port forwarding, but an outbound packet still creates a mapping in both NATs, so success depends on their mapping and filtering.',
     sources: ['rfc-6888'],
     slide: 'carrier-grade-nat',
-    section: 12,
     says: 'What it actually breaks is port forwarding.',
+    passage: 'Carrier-grade NAT doesn’t rule out hole punching',
   },
   {
     claim: 'With IPv6, every peer is reachable.',
@@ -46,7 +46,7 @@ export const claims: readonly Claim[] = [
     instead: "IPv6 addresses are globally routable, but the router's firewall may still block inbound connections.",
     sources: ['rfc-6092'],
     slide: 'ipv6',
-    section: 25,
     says: 'So an IPv6 peer may still be unreachable.',
+    passage: 'keep the filter as a firewall',
   },
 ]

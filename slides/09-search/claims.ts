@@ -1,4 +1,4 @@
-/** Common misconceptions about this module's topics, and the slides that correct them. */
+/** Common misconceptions about this module's topics, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -9,8 +9,8 @@ export const claims: readonly Claim[] = [
       'A DHT only does exact-match lookups. eMule supports keywords by storing each word of a file name as a separate key.',
     sources: ['amule'],
     slide: 'exact-match',
-    section: 14,
     says: 'stores a file under the hash of each word',
+    passage: 'a DHT offers only exact-match lookup',
   },
   {
     claim: 'A file’s replica count should be proportional to its popularity.',
@@ -19,8 +19,8 @@ export const claims: readonly Claim[] = [
       'Proportional replication needs as many probes as uniform replication. Square-root replication needs the fewest.',
     sources: ['cohen-2002'],
     slide: 'proportional-replication',
-    section: 18,
     says: 'Proportional replication: 20 probes predicted',
+    passage: 'proportional to the square root of its demand',
   },
   {
     claim: 'Demand in file sharing follows Zipf’s law.',
@@ -29,8 +29,8 @@ export const claims: readonly Claim[] = [
       'Only approximately. In Kazaa, the top songs were less popular than Zipf’s law predicts, because people download a song only once.',
     sources: ['gummadi-2003'],
     slide: 'zipf',
-    section: 16,
     says: 'people download a song only once',
+    passage: 'real demand is often flatter',
   },
   {
     claim: 'Gnutella floods every query to all nodes within seven hops.',
@@ -39,8 +39,8 @@ export const claims: readonly Claim[] = [
       'Since 2003, ultrapeers have used dynamic querying: they query one neighbor at a time and stop when they have enough results.',
     sources: ['gnutella-dynamic-query'],
     slide: 'content-routing',
-    section: 22,
     says: 'stops at 150 results',
+    passage: 'Gnutella itself gave up on full floods',
   },
   {
     claim: 'You can search BitTorrent’s DHT by title.',
@@ -48,7 +48,7 @@ export const claims: readonly Claim[] = [
     instead: 'Its keys are infohashes. Third-party indexers crawl them and provide keyword search.',
     sources: ['bep-5', 'bep-51'],
     slide: 'content-routing',
-    section: 22,
     says: 'an indexer collects infohashes from the DHT',
+    passage: 'BitTorrent leaves keyword search out',
   },
 ]

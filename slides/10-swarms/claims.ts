@@ -1,4 +1,4 @@
-/** Common misconceptions about this module's topics, and the slides that correct them. */
+/** Common misconceptions about this module's topics, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -8,8 +8,8 @@ export const claims: readonly Claim[] = [
     instead: 'A tracker only returns peer addresses. Peers announce their pieces directly to each other.',
     sources: ['bep-3'],
     slide: 'tracker',
-    section: 6,
     says: 'stores neither the file nor piece availability',
+    passage: 'gets addresses from a server called a tracker',
   },
   {
     claim: 'Rarest first always keeps a swarm alive.',
@@ -18,8 +18,8 @@ export const claims: readonly Claim[] = [
       'Only if the seed uploads pieces faster than peers arrive, or if peers keep seeding briefly after they finish.',
     sources: ['hajek-2010', 'zhu-2011'],
     slide: 'missing-piece',
-    section: 10,
     says: "Rarest first doesn't prevent this",
+    passage: 'even rarest first can’t prevent this',
   },
   {
     claim: 'BitTorrent stops free riders.',
@@ -27,8 +27,8 @@ export const claims: readonly Claim[] = [
     instead: 'Tit-for-tat slows them down, unless they use the large view exploit and connect to every peer.',
     sources: ['sirivianos-2007'],
     slide: 'large-view-exploit',
-    section: 13,
     says: 'With a large view, free riders finish in 81 s',
+    passage: 'This is the large view exploit',
   },
   {
     claim: 'Preferring nearby peers speeds up downloads and saves the ISP money.',
@@ -36,7 +36,7 @@ export const claims: readonly Claim[] = [
     instead: 'It can save the ISP money, but measurements suggest that users and ISPs are unlikely to both benefit.',
     sources: ['piatek-2009'],
     slide: 'background-uploads',
-    section: 15,
     says: 'a gain for both sides is unlikely',
+    passage: 'Users are unlikely to gain from it',
   },
 ]

@@ -1,4 +1,4 @@
-/** Common misconceptions about this module's topics, and the slides that correct them. */
+/** Common misconceptions about this module's topics, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -8,8 +8,8 @@ export const claims: readonly Claim[] = [
     instead: 'Only if peers don’t collude. To resist a clique, EigenTrust needs an agreed list of pre-trusted peers.',
     sources: ['kamvar-2003'],
     slide: 'pre-trusted-peers',
-    section: 10,
     says: 'To resist collusion, EigenTrust needs an agreed list of pre-trusted peers',
+    passage: 'The party that writes the list is a central authority',
   },
   {
     claim: 'A valid signature means that the data is current.',
@@ -17,8 +17,8 @@ export const claims: readonly Claim[] = [
     instead: 'A signature only proves who signed. An old version’s signature stays valid forever.',
     sources: ['bep-44'],
     slide: 'replay-attack',
-    section: 15,
     says: 'A signature proves who, not when',
+    passage: 'freshness, is one that no signature provides',
   },
   {
     claim: 'A hash proves that a file is genuine.',
@@ -26,8 +26,8 @@ export const claims: readonly Claim[] = [
     instead: 'It only proves that the bytes match the hash. You still need a trusted source for the hash itself.',
     sources: ['liang-2005'],
     slide: 'three-properties',
-    section: 14,
     says: 'Decoys have valid hashes too',
+    passage: 'A decoy has a perfectly valid hash',
   },
   {
     claim: 'On an encrypted connection, nobody in between can read your messages.',
@@ -36,7 +36,7 @@ export const claims: readonly Claim[] = [
       'Only the two key holders can read them, but without authentication, the other key holder may be an attacker.',
     sources: ['libp2p-noise'],
     slide: 'man-in-the-middle',
-    section: 19,
     says: 'No cipher is broken',
+    passage: 'Both ends are securely connected, to you',
   },
 ]

@@ -1,4 +1,4 @@
-/** Common misconceptions about this module's topics, and the slides that correct them. */
+/** Common misconceptions about this module's topics, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -9,8 +9,8 @@ export const claims: readonly Claim[] = [
       'A small attacker is very unlikely to reverse it, but one with 30% of the hash rate succeeds 16% of the time.',
     sources: ['georgiadis-2018'],
     slide: 'confirmations',
-    section: 9,
     says: 'The Bitcoin white paper underestimates the risk',
+    passage: 'The risk falls exponentially, but never to zero',
   },
   {
     claim: 'An attacker needs 51% of the hash rate.',
@@ -19,8 +19,8 @@ export const claims: readonly Claim[] = [
       'A majority guarantees success, but smaller attackers sometimes succeed too, and selfish mining is profitable above a third.',
     sources: ['eyal-2014'],
     slide: 'selfish-threshold',
-    section: 12,
     says: "selfish mining doesn't need a majority",
+    passage: 'With more than half, the lines would drift upward',
   },
   {
     claim: 'Ethereum has miners.',
@@ -29,8 +29,8 @@ export const claims: readonly Claim[] = [
       'Ethereum has used proof of stake since September 2022. Validators that stake ETH propose blocks and vote on them.',
     sources: ['consensus-specs-chain'],
     slide: 'two-thirds',
-    section: 13,
     says: 'no miners since September 2022',
+    passage: 'On Ethereum, every validator votes',
   },
   {
     claim: 'Hyperledger Fabric tolerates Byzantine orderers.',
@@ -38,7 +38,7 @@ export const claims: readonly Claim[] = [
     instead: 'That requires SmartBFT, which has been an option since version 3.0. Raft only tolerates crashes.',
     sources: ['fabric-bft'],
     slide: 'fault-tolerance',
-    section: 22,
     says: 'Raft tolerates crashes but trusts its leader',
+    passage: 'often assumed to be Byzantine fault tolerant',
   },
 ]

@@ -1,4 +1,4 @@
-/** Common misconceptions about this module's topics, and the slides that correct them. */
+/** Common misconceptions about this module's topics, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -8,8 +8,8 @@ export const claims: readonly Claim[] = [
     instead: 'That only holds for random errors. Volunteers that share a bug agree on the same wrong result.',
     sources: ['boinc-adaptive'],
     slide: 'correlated-failures',
-    section: 20,
     says: 'diversity rather than more volunteers',
+    passage: 'a bug gives the same wrong answer on every machine',
   },
   {
     claim: 'Federated learning is fully decentralized.',
@@ -17,8 +17,8 @@ export const claims: readonly Claim[] = [
     instead: 'A central aggregator selects the devices, averages their updates, and owns the model.',
     sources: ['mcmahan-2017'],
     slide: 'federated-model',
-    section: 23,
     says: 'The aggregator is a central server',
+    passage: 'Only the data is decentralized',
   },
   {
     claim: 'One malicious device among many has little effect on a shared model.',
@@ -26,7 +26,7 @@ export const claims: readonly Claim[] = [
     instead: 'If the aggregator averages the updates, a single large update can replace the model.',
     sources: ['bagdasaryan-2020'],
     slide: 'median',
-    section: 24,
     says: 'one device in one round was enough',
+    passage: 'That’s model poisoning',
   },
 ]

@@ -1,4 +1,4 @@
-/** Common misconceptions about this module's topics, and the slides that correct them. */
+/** Common misconceptions about this module's topics, and the slides and passages that correct them. */
 import type { Claim } from '../course-module.ts'
 
 export const claims: readonly Claim[] = [
@@ -9,6 +9,7 @@ export const claims: readonly Claim[] = [
     sources: ['consensus-validator'],
     slide: 'slot-phases',
     says: 'the block has to arrive in the first four',
+    passage: 'the block gets only the first four',
   },
   {
     claim: 'Removing duplicates makes blocks arrive sooner.',
@@ -18,6 +19,7 @@ export const claims: readonly Claim[] = [
     sources: ['vac-idontwant'],
     slide: 'idontwant-demo',
     says: 'The copies that it cancels were never going to arrive first',
+    passage: 'the block arrives no sooner',
   },
   {
     claim: 'A bigger queue fixes an overloaded node.',
@@ -26,5 +28,6 @@ export const claims: readonly Claim[] = [
     sources: ['sre-cascading'],
     slide: 'overload-patterns',
     says: 'A bigger queue absorbs a burst, but not sustained overload',
+    passage: 'A bigger queue absorbs a burst',
   },
 ]

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { chapterTemplate, planPredictions } from '../../apps/book/build/chapter-template.ts'
 import { readChapter } from '../../apps/book/build/chapter-files.ts'
 import { outlinesOf } from '../../apps/book/build/contents.ts'
-import { componentOf, demosOf, searchEntriesOf } from '../../apps/book/build/chapters-plugin.ts'
+import { componentOf, demosOf } from '../../apps/book/build/chapters-plugin.ts'
+import { searchEntriesOf } from '../../apps/book/build/explanations.ts'
 import { parseChapter } from '../../apps/book/build/parse-chapter.ts'
 import { formatTime } from '../../ui/demo/format-time.ts'
 import { findSection, sectionsRead } from '../../apps/book/outline.ts'
@@ -41,6 +42,7 @@ test('each section of a chapter becomes a search entry without markup', () => {
     about: 'Eclipse attacks',
     path: 'read/05-eclipse/#free-keys',
     text: 'A key is free.',
+    defines: ['free'],
   })
 })
 

@@ -11,8 +11,8 @@ import type { Still } from '../stills/still.ts'
 import { strings } from '../strings.ts'
 import { chapterError, chapterFile, chapterFiles, projectRoot, readChapter } from './chapter-files.ts'
 import { chapterTemplate } from './chapter-template.ts'
-import { findClaimSlides } from './claim-slides.ts'
 import { readContents } from './contents.ts'
+import { findExplanations, searchEntriesOf } from './explanations.ts'
 import { findComponent } from './find-component.ts'
 import { htmlOf, type Chapter } from './parse-chapter.ts'
 import type { Renderer } from './renderer.ts'
@@ -20,7 +20,7 @@ import type { Renderer } from './renderer.ts'
 const slides = join(projectRoot, 'slides')
 const course = 'virtual:course'
 const search = 'virtual:search'
-const claims = 'virtual:claims'
+const explanations = 'virtual:explanations'
 const stills = /^\0?virtual:chapter-stills\/([\w-]+)$/
 /** A chapter's virtual component lives next to its Markdown file so that its relative imports resolve. */
 const component = /\/__chapter-([\w-]+)\.vue$/
@@ -35,7 +35,7 @@ function deckOnlyModules(): typeof courseModules {
 }
 
 /**
- * Compiles each chapter into a component, and provides the list of chapters and their search index.
+ * Compiles each chapter into a component, and provides the list of chapters, their search index, and the glossary's links.
  *
  * @param renderer draws the stills. With `fetch`, the pages fetch them instead, and with undefined they have none.
  */
@@ -44,13 +44,13 @@ export function chaptersPlugin(renderer: Renderer | 'fetch' | undefined): Plugin
     name: 'peerlab:chapters',
     enforce: 'pre',
     resolveId(id) {
-      if (id === course || id === search || id === claims || stills.test(id)) return `\0${id}`
+      if (id === course || id === search || id === explanations || stills.test(id)) return `\0${id}`
       return component.test(id) ? chapterComponent(component.exec(id)![1]!) : undefined
     },
     async load(id) {
       if (id === `\0${course}`) return listOfChapters()
       if (id === `\0${search}`) return searchIndex()
-      if (id === `\0${claims}`) return `export const claimSlides = ${JSON.stringify(findClaimSlides())}`
+      if (id === `\0${explanations}`) return await explanationLinks()
       const [, module] = component.exec(id) ?? []
       if (module !== undefined) return await inChapter(module, () => componentOf(readChapter(module)))
       const [, stillsModule] = stills.exec(id) ?? []
@@ -189,11 +189,13 @@ function searchIndex(): string {
   return `export const entries = ${JSON.stringify([...entries, ...decks])}`
 }
 
-export function searchEntriesOf({ id, sections }: Chapter, about: string): SearchEntry[] {
-  return sections.map(({ title, anchor, blocks }) => ({
-    name: title,
-    about,
-    path: `read/${id}/#${anchor}`,
-    text: blocks.flatMap(({ text }) => text || []).join(' '),
-  }))
+async function explanationLinks(): Promise<string> {
+  const byModule = courseModules.map(async (module) => {
+    const chapters = chapterFiles().filter((file) => file.module === module.id)
+    const sections = chapters.flatMap(({ id }) => searchEntriesOf(readChapter(id), module.title))
+    const found = await inChapter(module.id, async () => findExplanations(module, sections))
+    const links = Array.from(found, ([entry, { name, path }]) => [entry, { name, path }] as const)
+    return [module.id, Object.fromEntries(links)] as const
+  })
+  return `export const explanations = ${JSON.stringify(Object.fromEntries(await Promise.all(byModule)))}`
 }

@@ -1,55 +1,52 @@
 <!-- The course's terms, followed by common misconceptions about its topics. -->
 <script setup lang="ts">
-import { useNav } from '@slidev/client'
 import { computed, ref } from 'vue'
-import { findClaimSlide } from '../../../course/decks/claim-slide.ts'
-import type { Claim } from '../../course-module.ts'
+import type { Explanations, Term } from '../../course-module.ts'
 import { courseModules, sources } from '../../modules.ts'
-import { deckOf, firstSlideOf } from '../deck/plan.ts'
+import { mentions, nameKey } from '../../term-names.ts'
 import { strings } from '../strings.ts'
 import LookupPage from './LookupPage.vue'
 
-const { root = './', claimSlides } = defineProps<{
+const { root = './', explanations } = defineProps<{
   root?: string
-  /** The number of each claim's slide, for a page that has no deck in which to look it up. */
-  claimSlides?: { readonly [claim: string]: number }
+  /** Only the book knows its sections. Without them, a link goes through its search page, which opens the right one. */
+  explanations?: Explanations
 }>()
 
 const searchText = ref('')
-const { slides } = useNav()
 
-/** Sorted alphabetically. Each term includes the module that introduces it. */
+/** The best matches come first, and equal ones are in alphabetical order. */
 const terms = computed(() =>
   courseModules
-    .flatMap(({ id, title, glossary }) => glossary.map((term) => ({ ...term, id, module: title })))
-    .filter(({ term, also = [], meaning }) => [term, ...also, meaning].some(matches))
-    .sort((a, b) => a.term.localeCompare(b.term, 'en')),
+    .flatMap(({ id, title, glossary }) =>
+      glossary.map((each) => ({ ...each, module: title, address: addressOf(id, each.term), rank: rankOf(each) })),
+    )
+    .filter(({ rank }) => rank >= 0)
+    .sort((a, b) => a.rank - b.rank || a.term.localeCompare(b.term, 'en')),
 )
 const claims = computed(() =>
   courseModules
     .flatMap(({ id, title, claims: moduleClaims }) =>
-      moduleClaims.map((claim) => ({ ...claim, module: title, address: claimUrl(id, claim) })),
+      moduleClaims.map((each) => ({ ...each, module: title, address: each.passage && addressOf(id, each.claim) })),
     )
     .filter(({ claim, instead }) => [claim, instead].some(matches)),
 )
 
-/** Returns the URL of the book section that addresses a claim. */
-function claimUrl(id: string, { claim, slide, section }: Claim): string {
-  const number = section ?? (claimSlides === undefined ? findSlideNumber(id, slide) : claimSlides[claim])
-  return `${root}read/${id}/${number === undefined ? '' : `#${number}`}`
+/** Returns undefined if no section explains the term or claim. */
+function addressOf(module: string, entry: string): string | undefined {
+  if (explanations === undefined) return `${root}read/search/?${new URLSearchParams({ q: entry, module })}`
+  const path = explanations[module]?.[entry]?.path
+  return path && root + path
 }
 
-function findSlideNumber(id: string, name: string): number | undefined {
-  const deck = deckOf(firstSlideOf(id, slides.value) ?? 0, slides.value).map(({ meta: { slide } }) => ({
-    title: slide?.title,
-    frontmatter: slide?.frontmatter ?? {},
-  }))
-  const slide = findClaimSlide(deck, name)
-  return slide && Number(slide.frontmatter['number'] ?? deck.indexOf(slide) + 1)
+/** Returns 0 for the term that the reader typed, 1 for a match in a name, 2 for one in the meaning, and otherwise -1. */
+function rankOf({ term, also = [], meaning }: Term): number {
+  const names = [term, ...also]
+  return [names.map(nameKey).includes(nameKey(searchText.value)), names.some(matches), matches(meaning)].indexOf(true)
 }
 
 function matches(text: string): boolean {
-  return text.toLowerCase().includes(searchText.value.trim().toLowerCase())
+  return text.toLowerCase().includes(searchText.value.trim().toLowerCase()) || mentions(text, searchText.value)
 }
 </script>
 
@@ -67,7 +64,7 @@ function matches(text: string): boolean {
         <dt><span>{{ each.term }}</span><span v-if="each.also" class="also">, {{ each.also.join(', ') }}</span></dt>
         <dd>
           <span>{{ each.meaning }}</span>
-          <small><a :href="`${root}read/${each.id}/`">{{ each.module }}</a></small>
+          <small><component :is="each.address ? 'a' : 'span'" :href="each.address">{{ each.module }}</component></small>
         </dd>
       </div>
     </dl>
@@ -78,7 +75,7 @@ function matches(text: string): boolean {
       <p>
         <b>{{ strings.glossary.verdict(each.verdict) }}</b> <span>{{ each.instead }}</span>
         <small>
-          <a :href="each.address">{{ each.module }}</a><span>: </span>
+          <component :is="each.address ? 'a' : 'span'" :href="each.address">{{ each.module }}</component><span>: </span>
           <template v-for="(id, index) of each.sources" :key="id">
             <template v-if="index > 0">, </template>
             <a :href="sources[id]!.url" target="_blank" rel="noreferrer">{{ sources[id]!.name }}</a>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readChapter } from '../../../apps/book/build/chapter-files.ts'
-import { searchEntriesOf } from '../../../apps/book/build/chapters-plugin.ts'
 import { readContents } from '../../../apps/book/build/contents.ts'
+import { searchEntriesOf } from '../../../apps/book/build/explanations.ts'
 import { createSearch } from '../../../apps/book/search-index.ts'
 
 const search = createSearch(readContents().flatMap(({ id, title }) => searchEntriesOf(readChapter(id), title)))

@@ -10,7 +10,7 @@ async function open(query: string) {
   location.href = `http://localhost/read/search/${query}`
   const manual = Promise.withResolvers<Response>()
   vi.stubGlobal('fetch', () => manual.promise)
-  mockModules({ 'virtual:search': { entries: [entryOf('Chapter')] } })
+  mockModules({ 'virtual:search': { entries: [entryOf('Chapter')] }, 'virtual:explanations': { explanations: {} } })
   const page = mount((await import('../../../apps/book/SearchPage.vue')).default, { attachTo: document.body })
   return { page, manual, results: () => page.findAll('li a').map((link) => link.text()) }
 }

@@ -7,10 +7,17 @@ import { mockSlidev } from '../../../ui/support/slidev.ts'
 
 const glossary = [
   { term: 'TTL', also: ['hop limit'], meaning: 'How far a message travels.' },
-  { term: 'fanout', meaning: 'How many peers get a message.' },
+  { term: 'fanout', meaning: 'How many peers get a message before its TTL ends.' },
 ]
 const claims = [
-  { claim: 'Gossip is free', instead: 'It sends duplicates.', verdict: 'wrong', slide: '', section: 7, sources: [] },
+  {
+    claim: 'Gossip is free',
+    instead: 'It sends duplicates.',
+    verdict: 'wrong',
+    slide: '',
+    passage: 'copies',
+    sources: [],
+  },
 ]
 
 async function open(attrs: object) {
@@ -23,9 +30,9 @@ async function open(attrs: object) {
   return { page, terms: () => page.findAll('dt > :first-child').map((term) => term.text()) }
 }
 
-test('the glossary applies the search query from the URL, and lists all terms alphabetically once the query is cleared', async () => {
-  const { page, terms } = await open({ initialSearch: 'TTL' })
-  expect(terms()).toEqual(['TTL'])
+test('the glossary lists the term in the URL first, and all terms alphabetically once the query is cleared', async () => {
+  const { page, terms } = await open({ initialSearch: 'ttls' })
+  expect(terms()).toEqual(['TTL', 'fanout'])
   await page.get('input').setValue('')
   expect(terms()).toEqual(['fanout', 'TTL'])
 })
@@ -42,7 +49,15 @@ test('searches synonyms, definitions, and claims, ignoring case and surrounding 
   expect(page.text()).toContain('Gossip is free')
 })
 
-test("links a claim to its own section, even when its slide's number differs", async () => {
-  const { page } = await open({ claimSlides: { 'Gossip is free': 9 } })
-  expect(page.get('section.entry a').attributes('href')).toBe('./read/gossip/#7')
+const linksOf = (page): string[] => page.findAll('.entry a').map((link) => link.attributes('href'))
+
+test('links each entry to its section, and an entry without one to nothing', async () => {
+  const gossip = { TTL: { path: 'read/gossip/#hops' }, 'Gossip is free': { path: 'read/gossip/#cost' } }
+  const { page } = await open({ explanations: { gossip } })
+  expect(linksOf(page)).toEqual(['./read/gossip/#hops', './read/gossip/#cost'])
+})
+
+test("among the slides, asks the book's search page for each entry's section", async () => {
+  const { page } = await open({})
+  expect(linksOf(page)).toEqual(['fanout', 'TTL', 'Gossip+is+free'].map((q) => `./read/search/?q=${q}&module=gossip`))
 })
