@@ -60,7 +60,7 @@ function choose(option: number): void {
       }}</span>
       <slot v-if="isAnswered || isPending" />
     </div>
-    <details v-if="!isMounted && !isPending" class="without-script">
+    <details v-if="!isMounted && !isPending" class="without-script screen-only">
       <summary>{{ strings.prediction.reveal }}</summary>
       <b>{{ options[right] }}</b>
       <slot />

@@ -1,36 +1,39 @@
 <!-- Shows a glossary term's definition in a popover next to the term. -->
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core'
-import { nextTick, ref } from 'vue'
+import { nextTick, ref, shallowRef } from 'vue'
+import { explanations } from 'virtual:explanations'
 import { courseModules } from '../../slides/modules.ts'
+import { siteAddress } from './addresses.ts'
 import { strings } from './strings.ts'
 
+const entries = courseModules.flatMap(({ id, glossary }) =>
+  glossary.map((entry) => ({ ...entry, section: explanations[id]?.[entry.term] })),
+)
+
 const note = ref<HTMLElement>()
-const term = ref('')
-const meaning = ref('')
-const isOpen = ref(false)
+const shown = shallowRef<(typeof entries)[number]>()
 let button: HTMLElement | undefined
 
 async function onClick({ target }: Event): Promise<void> {
   if (target instanceof Node && note.value?.contains(target)) return
   const pressed = target instanceof HTMLElement ? target.closest<HTMLElement>('.term') : null
   if (pressed === null) return close()
-  const found = courseModules.flatMap(({ glossary }) => glossary).find((each) => each.term === pressed.dataset['term'])
+  const found = entries.find(({ term }) => term === pressed.dataset['term'])
   if (found === undefined || note.value === undefined) return
-  term.value = found.term
-  meaning.value = found.meaning
+  const here = `/#${pressed.closest('.chapter-section')?.id}`
+  shown.value = found.section?.path.endsWith(here) ? { ...found, section: undefined } : found
   button = pressed
-  isOpen.value = true
   await nextTick()
   const { left, bottom } = pressed.getBoundingClientRect()
   const width = note.value.offsetWidth
   note.value.style.left = `${Math.max(12, Math.min(left, innerWidth - width - 12))}px`
   note.value.style.top = `${Math.min(bottom + 8, innerHeight - note.value.offsetHeight - 12)}px`
-  note.value.focus()
+  note.value.focus({ preventScroll: true })
 }
 
 function close(): void {
-  isOpen.value = false
+  shown.value = undefined
   // A click on another control has already moved the focus there.
   if (document.activeElement === note.value || document.activeElement === document.body)
     button?.focus({ preventScroll: true })
@@ -47,11 +50,13 @@ function onKeydown(event: KeyboardEvent): void {
 
 useEventListener('click', onClick)
 useEventListener('keydown', onKeydown)
+useEventListener('scroll', close, { passive: true })
 </script>
 
 <template>
-  <div v-show="isOpen" ref="note" class="term-note" role="note" tabindex="-1" :aria-label="strings.term">
-    <b>{{ term }}</b> <span>{{ meaning }}</span>
+  <div v-show="shown" ref="note" class="term-note" role="note" tabindex="-1" :aria-label="strings.term">
+    <b>{{ shown?.term }}</b> <span>{{ shown?.meaning }}</span>
+    <a v-if="shown?.section" :href="siteAddress(shown.section.path)">{{ strings.explainedIn(shown.section.name) }}</a>
   </div>
 </template>
 
@@ -67,7 +72,11 @@ useEventListener('keydown', onKeydown)
   background: var(--panel);
   color: var(--ink);
 }
-b {
+b,
+a {
   display: block;
+}
+a {
+  margin-top: 6px;
 }
 </style>

@@ -65,6 +65,9 @@ const moduleCount = new Set(numbered.map(({ module }) => module)).size
       </ol>
     </template>
     <p>
+      <a :href="siteAddress('read/manual/student-guide/#join-a-client-team')">{{ strings.home.clientTeam }}</a>
+    </p>
+    <p>
       <a :href="siteAddress(coursePath)">{{ strings.home.workshop }}</a>
     </p>
   </main>

@@ -1,27 +1,30 @@
 /// <reference types="vite/client" />
 import type { Prediction } from '../../../ui/votes/prediction.ts'
 import type { QuizQuestion } from '../../../ui/votes/quiz-question.ts'
+import { isRevealed } from './progress.ts'
 
 const quizzes = import.meta.glob<{ readonly [name: string]: unknown }>('../../../slides/*/quiz.ts', { eager: true })
 const predictions = import.meta.glob<{ readonly [name: string]: unknown }>('../../../slides/*/predictions.ts', {
   eager: true,
 })
 
-/** Maps each question's storage key (a quiz question's text or a prediction's ID) to its correct option. */
-const rightOptions = new Map<string, number>([
-  ...Object.values(quizzes)
+/** The correct options, by storage key: a quiz question's text, or a prediction's ID. */
+const quizAnswers = new Map(
+  Object.values(quizzes)
     .flatMap((module) => Object.values(module).flat())
     .filter(isQuestion<QuizQuestion>)
-    .map(({ question, options }) => [question, options.findIndex(({ right }) => right)] as const),
-  ...Object.values(predictions)
+    .map(({ question, options }) => [question, options.findIndex(({ right }) => right)]),
+)
+const predictionAnswers = new Map(
+  Object.values(predictions)
     .flatMap((module) => Object.values(module))
     .filter(isQuestion<Prediction>)
-    .map(({ id, answer }) => [id, answer] as const),
-])
+    .map(({ id, answer }) => [id, answer]),
+)
 
-/** Returns undefined for a question that has been removed from the course. */
+/** Returns undefined for a prediction whose result is still hidden, or a question that the course no longer has. */
 export function isRight(question: string, option: number): boolean | undefined {
-  const right = rightOptions.get(question)
+  const right = isRevealed(question) ? predictionAnswers.get(question) : quizAnswers.get(question)
   return right === undefined ? undefined : right === option
 }
 

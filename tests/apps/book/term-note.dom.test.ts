@@ -1,13 +1,14 @@
 import { mount } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import { courseModules } from '../../../slides/modules.ts'
-import TermNote from '../../../apps/book/TermNote.vue'
+import { mockModules } from '../../ui/support/mock-modules.ts'
 import { settle } from '../../ui/support/page.ts'
 
 const [first, second] = courseModules.flatMap(({ glossary }) => glossary)
 
-function open() {
-  const note = mount(TermNote, { attachTo: document.body })
+async function open() {
+  mockModules({ 'virtual:explanations': { explanations: {} } })
+  const note = mount((await import('../../../apps/book/TermNote.vue')).default, { attachTo: document.body })
   async function clickTerm(term: string): Promise<HTMLElement> {
     const button = document.body.appendChild(Object.assign(document.createElement('button'), { className: 'term' }))
     button.dataset['term'] = term
@@ -19,7 +20,7 @@ function open() {
 }
 
 test('shows the definition of the last term clicked, and returns focus to that term on close', async () => {
-  const { note, clickTerm } = open()
+  const { note, clickTerm } = await open()
   await clickTerm(first.term)
   const button = await clickTerm(second.term)
   expect(note.text()).toBe(`${second.term} ${second.meaning}`)
@@ -30,7 +31,7 @@ test('shows the definition of the last term clicked, and returns focus to that t
 })
 
 test('the definition popover opens only for a term that is in the glossary', async () => {
-  const { note, clickTerm } = open()
+  const { note, clickTerm } = await open()
   await clickTerm('no such term')
   expect(note.isVisible()).toBe(false)
   await clickTerm(first.term)
@@ -38,7 +39,7 @@ test('the definition popover opens only for a term that is in the glossary', asy
 })
 
 test('a click closes the definition only if it is outside', async () => {
-  const { note, clickTerm } = open()
+  const { note, clickTerm } = await open()
   await clickTerm(first.term)
   await note.get('b').trigger('click')
   expect(note.isVisible()).toBe(true)

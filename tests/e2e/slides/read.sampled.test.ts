@@ -8,6 +8,7 @@ import { createContext } from '../../../cli/shared/context.ts'
 import { builtBook } from '../../../cli/present/start/build-decks.ts'
 import { chapterFiles } from '../../../apps/book/build/chapter-files.ts'
 import { strings } from '../../../apps/book/strings.ts'
+import { courseModules } from '../../../slides/modules.ts'
 import { progressPath } from '../../../stage/protocol/messages.ts'
 import { releaseTest } from '../../support/sample.ts'
 import { serveStatic } from '../../support/static-server.ts'
@@ -137,6 +138,92 @@ releaseTest(
     await eventually(async () => Math.abs(await top())).toBeLessThan(40)
   },
 )
+
+/** Types each query into the search page, and returns the paths of its first two results. */
+async function firstResults(queries: readonly string[]): Promise<string[][]> {
+  const page = await visitor.open('')
+  // The manual is built separately.
+  await page.route('**/manual/search.json', (route) => route.fulfill({ json: [] }))
+  await page.goto(`${site.url}search/`)
+  await page.locator('input').waitFor()
+  return await page.evaluate(`(async () => {
+    const input = document.querySelector('input')
+    const results = []
+    for (const query of ${JSON.stringify(queries)}) {
+      input.value = query
+      await input.dispatchEvent(new Event('input'))
+      results.push([...document.querySelectorAll('main li a')].slice(0, 2).map(({ href }) => href.split('/a/path/')[1]))
+    }
+    return results
+  })()`)
+}
+
+test('a search for any name of any term lists its entry first, and then the section that the entry links to', async () => {
+  const page = await visitor.open('')
+  await page.goto(`${site.url}glossary.html`)
+  const links: { [term: string]: string } = await page.evaluate(`Object.fromEntries(
+    [...document.querySelectorAll('dl .entry')].map((entry) =>
+      [entry.querySelector('dt span').textContent, entry.querySelector('a').href.split('/a/path/')[1]]))`)
+  const names = courseModules
+    .flatMap(({ glossary }) => glossary)
+    .flatMap(({ term, also = [] }) => [term, ...also].map((name) => ({ name, term })))
+  expect(await firstResults(names.map(({ name }) => name))).toEqual(
+    names.map(({ term }) => [`glossary/?search=${encodeURIComponent(term)}`, links[term]]),
+  )
+})
+
+test('a search finds a term in the plural, in any case, in a question, and by its start', async () => {
+  const queries = ['K-Buckets', 'kbucket', 'What is a k bucket?', 'k-buck']
+  const expected = ['glossary/?search=k-bucket', 'read/06-kademlia/#a-few-friends-in-every-branch']
+  expect(await firstResults(queries)).toEqual(queries.map(() => expected))
+})
+
+test('a term’s note links to its section, and closes when the reader scrolls on', async () => {
+  const page = await visitor.open('09-search/', 'light', true)
+  const note = page.locator('.term-note')
+  await note.waitFor({ state: 'attached' })
+  await page.locator('.term[data-term=TTL]').tap()
+  expect(await note.locator('a').getAttribute('href')).toBe(`${site.url}03-gossip/#tell-everyone-you-know`)
+  await page.evaluate('scrollBy(0, 200)')
+  await note.waitFor({ state: 'hidden' })
+})
+
+test('following a link from the slides’ glossary keeps the reader’s place until they read on', async () => {
+  const page = await visitor.open('')
+  await page.route('**/manual/search.json', (route) => route.fulfill({ json: [] }))
+  await page.clock.install()
+  async function placeAfterThreeSeconds(): Promise<string> {
+    await page.locator(`${hydrated} .chapter`).waitFor()
+    await page.clock.runFor(3000)
+    return await page.evaluate(`JSON.parse(localStorage['peerlab.last-place']).path`)
+  }
+  await page.goto(`${site.url}09-search/#one-step-at-a-time`)
+  expect(await placeAfterThreeSeconds()).toBe('read/09-search/#one-step-at-a-time')
+  await page.goto(`${site.url}search/?q=metadata&module=12-privacy`, { waitUntil: 'commit' })
+  await page.waitForURL(`${site.url}12-privacy/#privacy-and-anonymity`)
+  expect(await placeAfterThreeSeconds()).toBe('read/09-search/#one-step-at-a-time')
+  await page.evaluate(`document.getElementById('how-real-systems-do-it').scrollIntoView()`)
+  expect(await placeAfterThreeSeconds()).toBe('read/12-privacy/#how-real-systems-do-it')
+})
+
+test('a pending prediction isn’t scored, and prints without instructions for the screen', async () => {
+  const page = await visitor.open('11-trust/')
+  await page.route(`**/${progressPath}`, (route) => route.fulfill({ json: { isReadable: true, labs: {} } }))
+  async function score(): Promise<string> {
+    await page.goto(`${site.url}progress/`)
+    return await page.locator('h1 + p span').first().innerText()
+  }
+  await page.locator(hydrated).waitFor()
+  await page.locator('.choice').first().press('Enter')
+  await page.emulateMedia({ media: 'print' })
+  expect((await page.locator('article').innerText()).match(/Show the answer|Keep reading|Open lab|Or use/g)).toBeNull()
+  expect(await score()).toBe(strings.record.answers(0, 0))
+  await page.emulateMedia({ media: 'screen' })
+  await page.goto(`${site.url}11-trust/`)
+  await page.locator(`${hydrated} .predict-result summary`).first().press('Enter')
+  await page.locator('.is-right').waitFor()
+  expect(await score()).toMatch(/^[01] of 1 question /)
+})
 
 releaseTest(
   'a printed chapter includes an image of every demo and reveals every answer, even if the reader never scrolled',

@@ -8,7 +8,7 @@ const { lab } = defineProps<{ lab: string }>()
 
 <template>
   <div class="lab-start">
-    <p class="needs-script">
+    <p class="needs-script screen-only">
       <a class="button is-main" :href="labAddress(lab)" target="_top">{{ strings.openLab(lab) }}</a>
     </p>
     <details>

@@ -23,6 +23,6 @@ const isPending = computed(() => !isRevealed(prediction.id))
     :is-pending="isPending"
     @choose="answer(prediction.id, $event)"
   >
-    <p v-if="isPending && chosen !== undefined" class="soft">{{ strings.prediction.saved }}</p>
+    <p v-if="isPending && chosen !== undefined" class="soft screen-only">{{ strings.prediction.saved }}</p>
   </ChoiceList>
 </template>

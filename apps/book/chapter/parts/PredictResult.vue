@@ -21,7 +21,11 @@ function onToggle({ target }: Event): void {
 
 <template>
   <details class="predict-result" :open="isRevealed(prediction.id)" @toggle="onToggle">
-    <summary>{{ strings.prediction.reveal }} <small class="soft">{{ prediction.question }}</small></summary>
+    <summary>
+      <span class="screen-only">{{ strings.prediction.reveal }}</span> <small class="soft">{{
+        prediction.question
+      }}</small>
+    </summary>
     <p><b>{{ strings.prediction.actual(prediction.options[prediction.answer]!) }}</b> <span>{{ verdict }}</span></p>
     <slot />
   </details>
