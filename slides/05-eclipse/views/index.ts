@@ -14,7 +14,13 @@ export const views: Views = {
     { id: 'victim', label: 'victim’s view', component: victimTables },
     { id: 'truth', label: 'true owners', component: truth },
     // Its switches don't show the countermeasures that a student's code has chosen.
-    { id: 'countermeasures', label: 'countermeasures', component: countermeasures, isBuiltInOnly: true },
+    {
+      id: 'countermeasures',
+      label: 'countermeasures',
+      component: countermeasures,
+      leastWidth: 760,
+      isBuiltInOnly: true,
+    },
     {
       id: 'dials',
       label: 'dials',

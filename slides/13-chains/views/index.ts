@@ -19,5 +19,5 @@ export const views: Views = {
     network,
   ],
   sampling: [{ id: 'samples', label: 'samples', component: SamplesView, leastWidth: 640 }, network],
-  'payment-channels': [{ id: 'channels', label: 'channels', component: ChannelsView }, network],
+  'payment-channels': [{ id: 'channels', label: 'channels', component: ChannelsView, leastWidth: 760 }, network],
 }
