@@ -24,7 +24,7 @@ export interface Claim {
   readonly instead: string
   /** Source IDs. */
   readonly sources: readonly string[]
-  /** The `id` of the slide that corrects the claim, or the start of its title. */
+  /** The `id` of the slide that corrects the claim. */
   readonly slide: string
   /** An exact quote from that slide or its notes. A test uses it to catch entries that have gone stale. */
   readonly says: string

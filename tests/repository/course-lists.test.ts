@@ -6,7 +6,6 @@ import { isJunk } from '../../shared/junk-files.ts'
 import { readManifests } from '../../cli/grading/lab/manifest.ts'
 import { findOutdatedLists } from '../../cli/setup/outdated-lists.ts'
 import { projectRoot } from '../../cli/shared/project.ts'
-import { findClaimSlide } from '../../course/decks/claim-slide.ts'
 import { courseModules, sources } from '../../slides/modules.ts'
 import { countWords, readModules, slidesFolder } from '../support/decks.ts'
 
@@ -59,7 +58,7 @@ describe.each(courseModules)('deck $id', ({ id, claims }) => {
   const slides = modules.find((module) => module.id === id)?.slides ?? []
   test('each common misconception is addressed on the slide that its entry names, and cites known sources', () => {
     for (const { claim, slide, says, sources: sourceIds } of claims) {
-      const found = findClaimSlide(slides, slide)
+      const found = slides.find(({ frontmatter }) => frontmatter.id === slide)
       const fix = `Restore it, or update the claim “${claim}” in slides/${id}/claims.ts`
       assert(found, `No slide has "id: ${slide}". ${fix}`)
       expect(`${found.content}\n${found.notes}`, `Slide ${slide} lacks "${says}". ${fix}`).toContain(says)
