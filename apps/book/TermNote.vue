@@ -14,6 +14,7 @@ const entries = courseModules.flatMap(({ id, glossary }) =>
 const note = ref<HTMLElement>()
 const shown = shallowRef<(typeof entries)[number]>()
 let button: HTMLElement | undefined
+let buttonBottom = 0
 
 async function onClick({ target }: Event): Promise<void> {
   if (target instanceof Node && note.value?.contains(target)) return
@@ -26,6 +27,7 @@ async function onClick({ target }: Event): Promise<void> {
   button = pressed
   await nextTick()
   const { left, bottom } = pressed.getBoundingClientRect()
+  buttonBottom = bottom
   const width = note.value.offsetWidth
   note.value.style.left = `${Math.max(12, Math.min(left, innerWidth - width - 12))}px`
   note.value.style.top = `${Math.min(bottom + 8, innerHeight - note.value.offsetHeight - 12)}px`
@@ -40,6 +42,11 @@ function close(): void {
   button = undefined
 }
 
+/** The browser also scrolls, to keep the text in place while a figure above it loads. */
+function onScroll(): void {
+  if (button !== undefined && Math.abs(button.getBoundingClientRect().bottom - buttonBottom) > 8) close()
+}
+
 function onKeydown(event: KeyboardEvent): void {
   if (event.key === 'Escape') return close()
   if (!['Enter', ' '].includes(event.key) || !(event.target instanceof HTMLElement && event.target.matches('.term')))
@@ -50,7 +57,7 @@ function onKeydown(event: KeyboardEvent): void {
 
 useEventListener('click', onClick)
 useEventListener('keydown', onKeydown)
-useEventListener('scroll', close, { passive: true })
+useEventListener('scroll', onScroll, { passive: true })
 </script>
 
 <template>

@@ -6,6 +6,7 @@ export const glossary: readonly Term[] = [
     term: 'gossip',
     meaning:
       'A way to broadcast in which each peer repeatedly shares new messages with a few others, usually chosen at random.',
+    also: ['gossip protocol'],
   },
   {
     term: 'epidemic',

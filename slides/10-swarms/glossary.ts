@@ -44,6 +44,7 @@ export const glossary: readonly Term[] = [
   {
     term: 'choking',
     meaning: 'Temporarily refusing to upload to a neighbor. Unchoking the neighbor lets it request pieces again.',
+    also: ['choke'],
   },
   {
     term: 'upload slot',

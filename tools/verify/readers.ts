@@ -27,7 +27,10 @@ const outline = [
 
 const demoTags = only('the built-in modules', push('cli/present/course-tree/check-decks'))
 const mentionedFiles = only('every file that a lab mentions', push('cli/labs/workspace/update-workspace.slow'))
-const book = push('book/', 'apps/book/explanations', 'apps/book/search-index', 'apps/book/build.slow')
+const book = [
+  ...push('book/', 'apps/book/explanations', 'apps/book/search-index', 'apps/book/build.slow'),
+  ...only('the times of the chapters', push('docs/guides')),
+]
 
 /** These compare submissions with the answers, in each language. */
 const similarity = push(

@@ -54,6 +54,7 @@ export function useReadingProgress(module: string, outline: Outline): void {
 }
 
 function isLinkedSectionInView(): boolean {
-  const box = document.querySelector(':target')?.closest('.chapter-section')?.getBoundingClientRect()
+  // `:target` doesn't match in a page that wasn't prerendered.
+  const box = document.getElementById(location.hash.slice(1))?.closest('.chapter-section')?.getBoundingClientRect()
   return box !== undefined && box.bottom > 0 && box.top < innerHeight
 }
