@@ -85,7 +85,7 @@ describe("a plan's slides", () => {
     ['07-nat/predict-probes', '07-nat/birthday-paradox'],
   ])('a chart stays legible next to the votes from %s', async (question, answer) => {
     const presenter = await visitor.open(`#/presenter/${question}`)
-    await presenter.locator('.predict-hands:visible').first().fill('12')
+    await presenter.locator('.raised-hands input').first().fill('12')
     await presenter.evaluate(`location.hash = '#/presenter/${answer}'`)
     const page = await visitor.open(`#/${answer}`)
     await page.locator('.predict-result .vote-bar:visible').first().waitFor()
