@@ -227,8 +227,8 @@ export interface PhoneDemo extends Omit<DemoAssignment, 'version'> {
   readonly attacker?: { readonly phone: number; readonly acts: PhoneDemo['acts'] } | undefined
 }
 
-/** The action that only the volunteer attacker can use. */
-export const forgeAction = 'forge'
+/** The action that only the volunteer attacker can use. The dot sets it apart from a scenario's own `forge`. */
+export const forgeAction = '.forge'
 
 /** A change in a node's state at `time`, in simulated milliseconds. */
 export interface NodeEvent {

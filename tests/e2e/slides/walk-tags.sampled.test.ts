@@ -14,13 +14,13 @@ const invites = {
   '03-gossip/fanout': true,
   '02-discovery/one-bootnode': true,
   '02-discovery/bootnode-crash': true,
-  '09-search/path-replication': true,
+  '11-trust/replay-attack': true,
   '05-eclipse/no-restart': false,
 }
 const sources = await slidesOf('course.md')
 const demos = resolvePresentation(undefined, undefined)
   .slides.map(({ id }, i) => ({ id, number: i + 1 }))
-  .filter(({ number }) => /<Demo\s(?![^>]*protocol="lab")/.test(sources[number - 1]))
+  .filter(({ number }) => /<Demo\s/.test(sources[number - 1]))
 
 let server, browser, projector, phones
 

@@ -5,6 +5,7 @@ import { markerOf } from '../../../../ui/room/phone-marker.ts'
 import { buildNodeTimelines } from '../../../../ui/demo/presented/node-timelines.ts'
 import { strings } from '../../../../slides/theme/strings.ts'
 import {
+  forgeAction,
   invitedEntry,
   nodeActionsEntry,
   seatsEntry,
@@ -147,9 +148,9 @@ test("an attacker sends forged messages to the first five nodes that the attacke
   const { cast, stories, requestActions } = await open([seat(), seat()], runOf(10, [], packets))
   cast.attacker.value = 2
   await settle()
-  expect(stories().attacker).toEqual({ phone: 2, acts: { forge: strings.room.forge } })
+  expect(stories().attacker).toEqual({ phone: 2, acts: { [forgeAction]: strings.room.forge } })
   const forged = [2, 3, 4, 5, 6].map((to) => ({ action: 'inject', from: 7, to, message: { type: 'forged' } }))
-  expect(await requestActions(['forge', 7])).toEqual(['touch', ...forged])
+  expect(await requestActions([forgeAction, 7])).toEqual(['touch', ...forged])
 })
 
 test('crashing a seating row crashes the node of each connected phone in that row exactly once', async () => {
