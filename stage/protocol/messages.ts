@@ -168,7 +168,7 @@ export const arenaFileEntry = (lab: string): EntryName<number> => `arena file ${
 export const isPresenterOnly = (name: string): boolean => name.startsWith('.')
 /** Ephemeral entries are deleted when the window that set them disconnects. */
 export const isEphemeral = (name: string): boolean =>
-  ['cursor', presenterViewEntry, captionsEntry, darkModeEntry].includes(name) || name.startsWith('.stor')
+  ['cursor', presenterViewEntry, darkModeEntry].includes(name) || name.startsWith('.stor')
 /** The {@link PhoneDemo} in which each phone is assigned a node. */
 export const phoneDemoEntry: EntryName<PhoneDemo> = '.stories'
 /** One node's timeline, as a list of {@link NodeEvent}s. */

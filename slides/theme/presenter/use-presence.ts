@@ -1,6 +1,6 @@
 import { useEventListener } from '@vueuse/core'
 import { onScopeDispose, ref, watchEffect } from 'vue'
-import { captionsEntry, presenterViewEntry } from '../../../stage/protocol/messages.ts'
+import { presenterViewEntry } from '../../../stage/protocol/messages.ts'
 import { room } from '../../../ui/room/room-state.ts'
 
 /** Tells the other windows that a presenter view is open, so that they can act as projectors. */
@@ -13,11 +13,10 @@ export function usePresence(): void {
     if (isOpen.value && room.get(presenterViewEntry) === undefined) room.say(presenterViewEntry, openedAtMs)
   })
 
-  /** A published site has no server to clear these entries. */
+  /** A published site has no server to clear this entry. */
   function leave(): void {
     isOpen.value = false
     room.say(presenterViewEntry, null)
-    room.say(captionsEntry, null)
   }
   onScopeDispose(leave)
   useEventListener('pagehide', leave)

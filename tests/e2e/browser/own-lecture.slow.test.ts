@@ -62,6 +62,7 @@ test("the projector captions the lecture's lines, but never the presenter's own 
   await tapOnRemote(words.tabs.slide, words.captions.title)
   const captions = () => projector.locator('.caption-lines').innerText()
   await eventually(captions).toContain('Who sent them')
+  await remote.reload() // The captions don't depend on the window that turned them on.
   for (const id of ['03-gossip/flooding', 'ours/transport']) {
     await goTo(id)
     await eventually(captions).toBe(words.captions.none)

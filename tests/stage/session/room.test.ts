@@ -5,7 +5,6 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import {
   addressEntry,
   heartbeatIntervalMs,
-  captionsEntry,
   demoEntry,
   newRoomPath,
   participantPath,
@@ -15,14 +14,14 @@ import { openRoom } from '../support/room.ts'
 
 const demo = { specs: [{ scenario: 'gossip', seed: 7 }], playhead: 40, isPlaying: true, speed: 1 }
 
-test('only the controlling window can advance a demo, and closing that window pauses the demo and hides its captions', async () => {
+test('only the controlling window can advance a demo, and closing that window pauses the demo and deletes its ephemeral entries', async () => {
   const room = await openRoom()
   onTestFinished(room.close)
   const first = await room.presenter()
   const second = await room.presenter()
   const other = await room.window()
   first.send(demoEntry(3), demo)
-  first.send(captionsEntry, true)
+  first.send('cursor', true)
   second.send(demoEntry(4), demo)
   await other.until((value) => value !== undefined, demoEntry(4))
   second.send(demoEntry(3), { ...demo, playhead: 50 }, true)
@@ -31,10 +30,10 @@ test('only the controlling window can advance a demo, and closing that window pa
   expect(other.state.get(demoEntry(3))).toEqual(demo)
   first.send(demoEntry(3), { ...demo, playhead: 60 }, true)
   await other.until(({ playhead }) => playhead === 60, demoEntry(3))
-  expect(other.state.get(captionsEntry)).toBe(true)
+  expect(other.state.get('cursor')).toBe(true)
   await first.leave()
   await other.until(({ isPlaying }) => !isPlaying, demoEntry(3))
-  await other.until((value) => value === undefined, captionsEntry)
+  await other.until((value) => value === undefined, 'cursor')
   expect(other.state.get(demoEntry(3))).toEqual({ ...demo, playhead: 60, isPlaying: false })
   expect(other.state.get(demoEntry(4))).toEqual(demo)
 })
