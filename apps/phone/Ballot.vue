@@ -3,7 +3,7 @@
 import { computed, ref } from 'vue'
 import { directionOf } from '../../shared/text-direction.ts'
 import type { Question } from '../../stage/protocol/messages.ts'
-import { votes } from '../../ui/votes/votes.ts'
+import { votes } from '../../ui/room/votes.ts'
 import Outcome from './Outcome.vue'
 import { strings } from './strings.ts'
 import TapNote from './TapNote.vue'

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import type { Question } from '../../stage/protocol/messages.ts'
 import { me } from '../../ui/room/use-participant.ts'
-import { votes } from '../../ui/votes/votes.ts'
+import { votes } from '../../ui/room/votes.ts'
 import { strings } from './strings.ts'
 import { correctAnswerOf, formatAnswer } from '../../stage/protocol/question-kinds.ts'
 

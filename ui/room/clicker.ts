@@ -2,20 +2,18 @@
 import { onScopeDispose, shallowReactive, shallowRef, watch } from 'vue'
 import type { Progress } from '../../course/decks/script.ts'
 import {
-  answeredEntry,
   blackoutEntry,
   drawingShownEntry,
   invitationEntry,
   leaderboardEntry,
   questionEntry,
-  resultsEntry,
   shownQuestionEntry,
-  votesEntry,
   type Question,
 } from '../../stage/protocol/messages.ts'
 import { strings } from './strings.ts'
 import { polls } from './polls.ts'
 import { room } from './room-state.ts'
+import { votes } from './votes.ts'
 import { correctAnswerOf } from '../../stage/protocol/question-kinds.ts'
 
 /** What one press of Next or Previous does. */
@@ -199,9 +197,7 @@ const endPollStep = (): Step | undefined => polls.open() && { label: strings.ste
 
 function showVotesStep(question: Question | undefined): Step | undefined {
   if (question === undefined || correctAnswerOf(question) !== undefined) return undefined
-  const { id } = question
-  // The server publishes the votes a moment after we ask, or never if it's down, so we also check our own request.
-  const isShown = room.get(resultsEntry(id)) === true || room.get(votesEntry(id)) !== undefined
-  if (isShown || (room.get(answeredEntry(id)) ?? 0) === 0) return undefined
-  return { label: strings.steps.showVotes, run: () => room.say(resultsEntry(id), true) }
+  return votes.areHidden(question.id)
+    ? { label: strings.steps.showVotes, run: () => votes.show(question.id) }
+    : undefined
 }

@@ -12,7 +12,7 @@ import type { Prediction } from './prediction.ts'
 import { shownOptions } from './shown-answers.ts'
 import VoteBar from './VoteBar.vue'
 import VoteHistogram from './VoteHistogram.vue'
-import { votes } from './votes.ts'
+import { votes } from '../room/votes.ts'
 import { useSlide } from '../page/host.ts'
 
 /** The prediction from an earlier slide. */

@@ -20,7 +20,7 @@ import { quizStep, type QuizQuestion } from './quiz-question.ts'
 import { shownOptions } from './shown-answers.ts'
 import VoteControls from './VoteControls.vue'
 import VoteInvitation from './VoteInvitation.vue'
-import { votes } from './votes.ts'
+import { votes } from '../room/votes.ts'
 import { useSlide } from '../page/host.ts'
 
 const props = defineProps<{ questions: readonly QuizQuestion[] }>()

@@ -6,7 +6,7 @@ import { computed } from 'vue'
 import { turnoutEntry } from '../../stage/protocol/messages.ts'
 import { room } from '../room/room-state.ts'
 import { strings } from './strings.ts'
-import { votes } from './votes.ts'
+import { votes } from '../room/votes.ts'
 
 const { question } = defineProps<{ question: string; isReadOnly?: boolean }>()
 
@@ -24,7 +24,7 @@ const isShown = computed(() => votes.areShown(question))
       <button v-if="!secondsLeft" type="button" class="theme-button" @click="votes.startCountdown(question)">
         {{ strings.votes.countdown }}
       </button>
-      <button type="button" class="theme-button" :disabled="answered === 0" @click="votes.show(question)">
+      <button type="button" class="theme-button" :disabled="!votes.areHidden(question)" @click="votes.show(question)">
         {{ strings.votes.show }}
       </button>
     </template>

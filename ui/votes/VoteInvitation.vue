@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { strings } from './strings.ts'
 import RoomAddress from '../room/RoomAddress.vue'
-import { votes } from './votes.ts'
+import { votes } from '../room/votes.ts'
 
 defineProps<{ question: string; isRevealed?: boolean }>()
 </script>

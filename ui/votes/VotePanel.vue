@@ -19,7 +19,7 @@ import VoteField from './VoteField.vue'
 import VoteHistogram from './VoteHistogram.vue'
 import VoteInvitation from './VoteInvitation.vue'
 import VoteTurnout from './VoteTurnout.vue'
-import { votes } from './votes.ts'
+import { votes } from '../room/votes.ts'
 import { useSlide } from '../page/host.ts'
 import {
   arrangeOptions,

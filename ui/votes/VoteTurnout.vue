@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { turnoutEntry } from '../../stage/protocol/messages.ts'
 import { room } from '../room/room-state.ts'
 import { strings } from './strings.ts'
-import { votes } from './votes.ts'
+import { votes } from '../room/votes.ts'
 
 const { question } = defineProps<{ question: string; hint: string }>()
 const answered = computed(() => votes.answered(question))

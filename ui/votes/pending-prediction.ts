@@ -2,7 +2,7 @@
 import { addressEntry, outcomeEntry, pendingPredictionEntry, type Question } from '../../stage/protocol/messages.ts'
 import { room } from '../room/room-state.ts'
 import type { Prediction } from './prediction.ts'
-import { votes } from './votes.ts'
+import { votes } from '../room/votes.ts'
 import { optionsOf, type QuestionContent } from '../../stage/protocol/question-kinds.ts'
 
 type Asked = QuestionContent & { readonly title?: string }

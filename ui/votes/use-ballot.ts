@@ -3,7 +3,7 @@ import { contactServer, me, useTaps } from '../room/use-participant.ts'
 import { room } from '../room/room-state.ts'
 import { isServed } from '../room/served.ts'
 import { isSelfPaced, ownGuesses } from './own-guesses.ts'
-import { votes } from './votes.ts'
+import { votes } from '../room/votes.ts'
 
 /**
  * Lets a participant vote directly on the slide, as they would on a phone. A self-paced visitor's vote stays in their

@@ -7,7 +7,7 @@ import { room } from '../../../ui/room/room-state.ts'
 import { strings } from '../../../ui/votes/strings.ts'
 import { useBallot } from '../../../ui/votes/use-ballot.ts'
 import { usePublishedQuestion } from '../../../ui/votes/use-published-question.ts'
-import { votes } from '../../../ui/votes/votes.ts'
+import { votes } from '../../../ui/room/votes.ts'
 import { decisionEntry, winnerOf } from './ballot-winner.ts'
 
 const { id, text, options } = defineProps<{ id: string; text: string; options: readonly string[] }>()

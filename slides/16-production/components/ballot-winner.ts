@@ -1,6 +1,6 @@
 import type { EntryName } from '../../../stage/protocol/messages.ts'
 import { room } from '../../../ui/room/room-state.ts'
-import { votes } from '../../../ui/votes/votes.ts'
+import { votes } from '../../../ui/room/votes.ts'
 
 /** The option that the presenter clicked. It decides the ballot, but it isn't a vote. */
 export const decisionEntry = (ballot: string): EntryName<number> => `decision ${ballot}`

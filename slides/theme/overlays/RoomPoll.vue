@@ -16,7 +16,7 @@ import VoteField from '../../../ui/votes/VoteField.vue'
 import VoteHistogram from '../../../ui/votes/VoteHistogram.vue'
 import VoteInvitation from '../../../ui/votes/VoteInvitation.vue'
 import VoteTurnout from '../../../ui/votes/VoteTurnout.vue'
-import { votes } from '../../../ui/votes/votes.ts'
+import { votes } from '../../../ui/room/votes.ts'
 import WordCloud from '../../../ui/votes/WordCloud.vue'
 import { correctAnswerOf, optionsOf } from '../../../stage/protocol/question-kinds.ts'
 

@@ -3,7 +3,7 @@
 import { computed } from 'vue'
 import { arrangeOptions, optionsOf, orderOf, type Question } from '../../../stage/protocol/question-kinds.ts'
 import { strings } from '../../../ui/votes/strings.ts'
-import { maxHandCount, votes } from '../../../ui/votes/votes.ts'
+import { maxHandCount, votes } from '../../../ui/room/votes.ts'
 
 const { question } = defineProps<{ question: Question }>()
 

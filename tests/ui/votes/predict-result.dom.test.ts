@@ -11,7 +11,7 @@ const { happened, resultsHeading, answerHeading } = strings.predict
 
 async function open() {
   const { room, tell } = await joinRoom()
-  const source = await import('../../../ui/votes/votes.ts')
+  const source = await import('../../../ui/room/votes.ts')
   const isActive = ref(true)
   mockSlide({ isActive, slideNumber: ref(3) })
   const { default: component } = await import('../../../ui/votes/PredictResult.vue')

@@ -79,12 +79,14 @@ test('a participant can vote until the outcome is revealed, but cannot reveal it
   expect(server.requests).toEqual([{ vote: { question: 'spread', option: 0 } }])
 })
 
-test('the projector of a shared session shows the counts without inputs or buttons', async () => {
+test('the projector of a shared session shows the raised hands once the presenter does, without inputs or buttons', async () => {
   const { tell } = await joinRoom()
   await tell(addressEntry, 'http://localhost:3030/')
   await tell(turnoutEntry, { phones: 2, asked: 0, best: [] })
   await tell(handsEntry('spread'), { counts: [4, 12], isRevealed: false })
   const page = await open(false, 'slide')
+  expect(textOf(page)).not.toContain('75%')
+  await tell(resultsEntry('spread'), true)
   expect(textOf(page)).toBe(
     'How far? A half 4 25% B everyone 12 75% Vote with your phone localhost:3030 0 of 2 have answered',
   )

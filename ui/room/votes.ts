@@ -1,7 +1,14 @@
 /** Combines phone votes, which the server counts, with the counts of raised hands that the presenter enters. */
-import { answeredEntry, countdownEntry, handsEntry, resultsEntry, votesEntry } from '../../stage/protocol/messages.ts'
+import {
+  answeredEntry,
+  countdownEntry,
+  handsEntry,
+  resultsEntry,
+  turnoutEntry,
+  votesEntry,
+} from '../../stage/protocol/messages.ts'
 import { totalVotes, type Hands } from '../../stage/protocol/votes.ts'
-import { room } from '../room/room-state.ts'
+import { room } from './room-state.ts'
 
 export const maxHandCount = 999
 const countdownSeconds = 20
@@ -16,14 +23,22 @@ export const votes = {
   },
 
   /**
-   * Returns the votes for each option, or an empty list while there are none to show. Without the phones' hidden votes,
-   * the raised hands would look like the result, and sway the people who are still voting.
+   * Returns the votes for each option, or an empty list while there are none to show. While phones can vote, the raised
+   * hands wait for them, because they would look like the result, and sway the people who are still voting.
    */
   total(id: string, options: number): readonly number[] {
-    const hands = votes.of(id, options).counts
+    const { counts: hands, isRevealed } = votes.of(id, options)
     const phones = room.get(votesEntry(id)) as readonly number[] | undefined
     if (phones !== undefined) return totalVotes(phones, hands)
-    return votes.answered(id) === 0 && hands.some((count) => count > 0) ? hands : []
+    // The server sends the phones' votes a moment after the presenter shows them, and never without a session.
+    const areHandsShown = votes.answered(id) === 0 && (isRevealed || !votes.areHidden(id))
+    return areHandsShown && hasHands(id) ? hands : []
+  },
+
+  /** Whether there are votes that the presenter has yet to show. */
+  areHidden(id: string): boolean {
+    if (room.get(resultsEntry(id)) === true || votes.areShown(id)) return false
+    return votes.answered(id) > 0 || (hasHands(id) && (room.get(turnoutEntry)?.phones ?? 0) > 0)
   },
 
   /** Returns the answers to a question that has no options, or an empty list until the presenter shows them. */
@@ -59,3 +74,5 @@ export const votes = {
     room.say(handsEntry(id), { ...votes.of(id, options), isRevealed })
   },
 }
+
+const hasHands = (id: string): boolean => room.get(handsEntry(id))?.counts.some((count) => count > 0) === true

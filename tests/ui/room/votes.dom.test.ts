@@ -9,7 +9,7 @@ async function open() {
   const window = await joinRoom()
   return {
     ...window,
-    ...(await import('../../../ui/votes/votes.ts')),
+    ...(await import('../../../ui/room/votes.ts')),
     ...(await import('../../../ui/room/polls.ts')),
   }
 }
