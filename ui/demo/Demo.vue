@@ -102,9 +102,16 @@ if (isPrinted && story) {
 }
 const lab = computed(() => props.chosenBy ?? player.lab.value)
 const sync = props.standalone || (isPrinted && story) ? undefined : useDemoSync([player], player, isActive, story)
-const cast = sync && usePhoneNodes(player, isActive, sync.touch, story === undefined || props.chart === undefined)
+const cast = sync && usePhoneNodes(player, isActive, sync.touch, invitedPicture)
 if (!props.standalone) useShownDemo([player], [], story)
 provide(nodeTagsKey, cast?.tags)
+
+/** An invitation moves on from a close-up to the next full beat. */
+function invitedPicture(): { readonly view: string | undefined } | undefined {
+  if (story === undefined) return { view: props.view }
+  const beat = story.list.slice(story.index.value).find(({ closeUp }) => !closeUp)
+  return beat === undefined || props.chart !== undefined ? undefined : { view: beat.view ?? props.view }
+}
 defineExpose({ player, touch: () => sync?.touch() })
 const { shown: volunteer, credit } = useVolunteers(() => lab.value)
 /** Beats name the author themselves, and the playground runs the presenter's file whether or not it's shared. */

@@ -8,8 +8,7 @@ import { useEscape } from '../page/use-escape.ts'
 import { useLongPress } from '../page/use-long-press.ts'
 import type { Player } from '../player/use-player.ts'
 import { nodeTagsKey } from '../views/network/node-tags-key.ts'
-import { network } from '../views/view.ts'
-import { useViews } from './use-views.ts'
+import { chooseView, useViews } from './use-views.ts'
 
 const props = defineProps<{
   player: Player
@@ -26,7 +25,7 @@ const allViews = useViews(
   () => props.view,
 )
 const tags = inject(nodeTagsKey, undefined)
-/** An invited audience has to find its tags, whichever view the slide or this window has selected. */
+/** An invited audience has to find its tags, so this window can't switch to a view without them. */
 const views = computed(() => allViews.value?.filter(({ showsTags }) => showsTags || tags?.value === undefined))
 const selectedId = ref(props.view)
 /** A slide can switch views on a click step, which lets the presenter reveal hidden information. */
@@ -38,9 +37,7 @@ const longPress = useLongPress()
 /** On a screen that's too narrow for the view, the user can rotate it to fill the screen. */
 const isEnlarged = ref(false)
 useEscape(useTemplateRef('picture'), () => (isEnlarged.value = false), isEnlarged)
-const currentView = computed(
-  () => views.value?.find(({ id }) => id === selectedId.value) ?? views.value?.[0] ?? network,
-)
+const currentView = computed(() => chooseView(views.value, selectedId.value))
 watch(currentView, ({ id }) => emit('view', id))
 </script>
 
@@ -56,7 +53,7 @@ watch(currentView, ({ id }) => emit('view', id))
     <component
       :is="currentView.component"
       v-if="views"
-      v-bind="selectedId === view && (!tags || currentView.id === view) ? viewProps : {}"
+      v-bind="selectedId === view ? viewProps : {}"
       :player="player"
       :active="active"
       @why="(node: number, byKeyboard: boolean) => $emit('why', node, byKeyboard)"

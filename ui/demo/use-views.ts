@@ -1,6 +1,6 @@
 import type { RunSpec } from '@peerlab/engine'
 import { computed, inject, type Ref } from 'vue'
-import type { View } from '../views/view.ts'
+import { network, type View } from '../views/view.ts'
 import { viewsKey } from '../views/views-key.ts'
 
 /**
@@ -10,12 +10,17 @@ import { viewsKey } from '../views/views-key.ts'
  */
 export function useViews(
   spec: () => RunSpec,
-  requested?: () => string | undefined,
+  requested: () => string | undefined,
 ): Readonly<Ref<readonly View[] | undefined>> {
   const viewsOf = inject(viewsKey, () => [])
   return computed(() =>
     viewsOf(spec().scenario)
-      ?.filter(({ id, isUnlisted }) => !isUnlisted || id === requested?.())
+      ?.filter(({ id, isUnlisted }) => !isUnlisted || id === requested())
       .filter(({ isBuiltInOnly }) => !isBuiltInOnly || spec().lab === undefined),
   )
+}
+
+/** Falls back to the first view. */
+export function chooseView(views: readonly View[] | undefined, id: string | undefined): View {
+  return views?.find((view) => view.id === id) ?? views?.[0] ?? network
 }

@@ -6,6 +6,7 @@ import { attackerEntry, invitedEntry } from '../../../stage/protocol/messages.ts
 import { scheduleClock } from '../presenter/schedule-clock.ts'
 import { strings } from '../strings.ts'
 import { isServerDown } from '../../../ui/room/connect-to-stage.ts'
+import { polls } from '../../../ui/room/polls.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { isProxied } from '../../../ui/room/served.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
@@ -26,7 +27,7 @@ watch(currentSlideNo, (slide) => {
     <p v-if="isServerDown && !isPresenter && !isProxied" class="session-status is-down" role="alert">
       {{ strings.reconnecting }}
     </p>
-    <p v-else-if="room.get(invitedEntry) === currentSlideNo" class="session-status" role="status">
+    <p v-else-if="room.get(invitedEntry) === currentSlideNo && !polls.open()" class="session-status" role="status">
       {{ strings.demo.invited }}
     </p>
   </template>

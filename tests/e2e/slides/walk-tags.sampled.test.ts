@@ -9,12 +9,12 @@ import { launchBrowser } from '../support/launch-browser.ts'
 import { key, openPhone, serveDeck } from '../support/shared-stage.ts'
 import { slidesOf } from '../support/slides.ts'
 
-/** A view with tags, a view that draws them itself, a view that gives way to the network, and a demo without any. */
+/** A view that builds on the network, two that draw their own tags, and two without any. */
 const invites = {
   '03-gossip/fanout': true,
   '02-discovery/one-bootnode': true,
   '02-discovery/bootnode-crash': true,
-  '11-trust/replay-attack': true,
+  '11-trust/replay-attack': false,
   '05-eclipse/no-restart': false,
 }
 const sources = await slidesOf('course.md')

@@ -17,7 +17,7 @@ import type { Player } from '../../player/use-player.ts'
 import { strings } from '../../room/strings.ts'
 import type { NodeTags } from '../../views/network/node-tags-key.ts'
 import { maxDots } from '../../views/network/places.ts'
-import { useViews } from '../use-views.ts'
+import { chooseView, useViews } from '../use-views.ts'
 import { fitsMarkers, markerOf } from '../../room/phone-marker.ts'
 import { room } from '../../room/room-state.ts'
 import { buildNodeTimelines } from './node-timelines.ts'
@@ -33,13 +33,13 @@ const maxForgeryTargets = 5
  * participants request. The first presenter window to finish the run does this for the whole session.
  *
  * @param touch makes this window the one that controls the demo
- * @param hasPicture false if a chart replaces the demo's views
+ * @param picture returns the view in which an invited audience would look for its tags, or undefined if there is none
  */
 export function usePhoneNodes(
   player: Player,
   isActive: Readonly<Ref<boolean>>,
   touch: () => void,
-  hasPicture: boolean,
+  picture: () => { readonly view: string | undefined } | undefined,
 ) {
   const slide = useSlide().slideNumber
   const attacker = computed({
@@ -50,10 +50,14 @@ export function usePhoneNodes(
   /** The first run is the presenter's, so phones only watch until they're invited or one is picked as the attacker. */
   const isOpen = computed(() => room.get(invitedEntry) === slide.value || attacker.value !== undefined)
   const size = computed(() => player.recording.value?.data.size ?? 0)
-  const views = useViews(() => player.spec.value)
-  const showsTags = computed(
-    () => hasPicture && size.value <= maxDots && (views.value ?? []).some((view) => view.showsTags),
+  const views = useViews(
+    () => player.spec.value,
+    () => picture()?.view,
   )
+  const showsTags = computed(() => {
+    const isDrawn = picture() !== undefined && views.value !== undefined && size.value <= maxDots
+    return isDrawn && chooseView(views.value, picture()!.view).showsTags === true
+  })
   /**
    * The state that this window last published. This window handles the phones' actions until another window replaces
    * that state.

@@ -100,11 +100,11 @@ export function usePresentedDemo(options: PresentedDemoOptions): void {
     room.say(invitedEntry, slideNumber.value)
   }
 
-  // A close-up follows one node, so it has no place for the audience's tags.
+  // An invitation ends at a beat whose picture has no tags.
   watch(
-    () => beats?.current.value.closeUp,
-    (isCloseUp) => {
-      if (isCloseUp && isPresented.value) endInvitation()
+    () => canInvite.value && !beats?.current.value.closeUp,
+    (hasTags) => {
+      if (!hasTags && isPresented.value) endInvitation()
     },
   )
 

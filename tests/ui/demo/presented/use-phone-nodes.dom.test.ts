@@ -60,7 +60,14 @@ async function open(seats: readonly Seat[] | null, run: object | null = runOf(10
     perform: (action: string, values: object) => done.push({ action, ...values }),
   }
   const isActive = ref(true)
-  const cast = mountComposable(() => usePhoneNodes(player, isActive, () => done.push('touch'), true)).result
+  const cast = mountComposable(() =>
+    usePhoneNodes(
+      player,
+      isActive,
+      () => done.push('touch'),
+      () => ({}),
+    ),
+  ).result
   return {
     ...{ cast, player, isActive, done, tell },
     stories: () => room.get(phoneDemoEntry) as PhoneDemo,
