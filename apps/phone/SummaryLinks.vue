@@ -30,7 +30,8 @@ const chapterUrl = (module: string): string | undefined => root && `${root}read/
       <template v-else>
         <div>{{ isolate(title) }}</div>
         <template v-for="({ label, link }, i) of runs" :key="i">
-          <span v-if="i > 0"> · </span><a :href="demoUrl(link)" target="_blank">{{ isolate(label ?? '') }}</a>
+          <span v-if="i > 0"> · </span
+          ><a :href="demoUrl(link)" target="_blank">{{ isolate(label || strings.day.run(i + 1)) }}</a>
         </template>
       </template>
       <slot :runs="runs" />

@@ -64,6 +64,7 @@ export const strings = {
     open: 'Not answered.',
     chapters: 'Chapters to read',
     demos: 'Demos to replay',
+    run: (run: number) => `Run ${run}`,
     handout: {
       ready: 'Download the slides (PDF)',
       later: 'You can download the slides here once the talk reaches its last slide.',

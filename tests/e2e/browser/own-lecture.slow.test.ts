@@ -148,6 +148,12 @@ test('Next moves on once the author has withdrawn the projected question', async
   await eventually(next).not.toBe(words.steps.closeQuestion)
 })
 
+test("a phone that opens the glossary isn't left on the voting page", async () => {
+  const reader = await openPhone(browser, `http://localhost:${port}/#/glossary?search=churn`)
+  await reader.getByRole('term').filter({ hasText: 'churn' }).first().waitFor()
+  await reader.close()
+})
+
 test("after an outage, a phone says only that its tap wasn't sent", async () => {
   await server.close()
   await phone.getByText(strings.reconnecting).waitFor()
