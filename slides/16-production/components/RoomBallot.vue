@@ -3,12 +3,11 @@
 import { computed } from 'vue'
 import { letterOf } from '../../../stage/protocol/question-kinds.ts'
 import RoomAddress from '../../../ui/room/RoomAddress.vue'
-import { room } from '../../../ui/room/room-state.ts'
 import { strings } from '../../../ui/votes/strings.ts'
 import { useBallot } from '../../../ui/votes/use-ballot.ts'
 import { usePublishedQuestion } from '../../../ui/votes/use-published-question.ts'
 import { votes } from '../../../ui/room/votes.ts'
-import { decisionEntry, winnerOf } from './ballot-winner.ts'
+import { decide, winnerOf } from './ballot-winner.ts'
 
 const { id, text, options } = defineProps<{ id: string; text: string; options: readonly string[] }>()
 
@@ -22,7 +21,7 @@ function choose(option: number, event: MouseEvent): void {
   // A focused button would keep the arrow keys from changing slides.
   if (event.detail > 0) (event.currentTarget as HTMLElement).blur()
   if (canVote.value) void vote(option)
-  else room.say(decisionEntry(id), option)
+  else decide(id, options.length, option)
 }
 </script>
 

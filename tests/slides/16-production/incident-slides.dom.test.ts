@@ -19,12 +19,9 @@ test('an open ballot shows how to join a shared session', () => {
   expect(ballotWith({ [addressEntry]: 'http://talk.example/' }).text()).toContain('talk.example')
 })
 
-test("a ballot counts phones and raised hands, and the presenter's decision overrules them without being a vote", () => {
+test("a ballot counts phones and raised hands, and the presenter's decision stands until more people vote", () => {
   const entries = { [votesEntry('next')]: [1, 0], [handsEntry('next')]: { counts: [0, 3] } }
   expect(ballotWith(entries).get('.is-chosen').text()).toBe('B Wait3 votes')
-  expect(
-    ballotWith({ ...entries, 'decision next': 0 })
-      .get('.is-chosen')
-      .text(),
-  ).toBe('A Ban peer-021 vote')
+  const decidedAt = (turnout) => ballotWith({ ...entries, 'decision next': { option: 0, turnout } }).get('.is-chosen')
+  expect([3, 0].map((turnout) => decidedAt(turnout).text())).toEqual(['A Ban peer-021 vote', 'B Wait3 votes'])
 })
