@@ -11,7 +11,7 @@ type Measures = Readonly<Record<string, number | null>>
 
 /**
  * The time between two samples, as a fraction of the time so far. That's one column of the terminal's chart, and we
- * sample no more often because a metric may visit every node.
+ * sample no more often by default, because a metric may visit every node.
  */
 const chartResolution = 1 / 60
 
@@ -67,7 +67,7 @@ export function worldOf(simulation: Simulation, label: string, parts: WorldParts
       if (Object.hasOwn(on, event)) on[event]!(node, detail as never, time)
     },
   })
-  const measured = parts.measured ?? chartOf(simulation, () => headline?.())
+  const measured = parts.measured ?? chartOf(simulation, () => headline?.(), on)
   const state = (node: number): string =>
     simulation.isUp(node) ? parts.state(node) : (parts.stateWhenDown?.(node) ?? 'down')
   return {
@@ -95,11 +95,21 @@ export function worldOf(simulation: Simulation, label: string, parts: WorldParts
   }
 }
 
-/** Samples a metric as the clock moves, so it doesn't matter what changes the metric. */
-function chartOf(simulation: Simulation, read: () => number | null | undefined): (points: number) => Curve['points'] {
+/**
+ * Samples a metric as the clock moves, so it doesn't matter what changes the metric. A report that the scenario handles
+ * makes a sample due at once, because the change may be too brief for the regular ones.
+ */
+function chartOf(
+  simulation: Simulation,
+  read: () => number | null | undefined,
+  handlers: object,
+): (points: number) => Curve['points'] {
   const history = new History()
   let due = 0
   simulation.observe({
+    onReport(_time, _node, event) {
+      if (Object.hasOwn(handlers, event)) due = 0
+    },
     beforeClockMoves(time) {
       if (time <= due) return
       due = time + Math.max(1, time * chartResolution)

@@ -55,3 +55,24 @@ test('reads the metric only a few hundred times in a long run', () => {
   chart(ticking(Infinity).simulation, () => ++reads, 10_000_000)
   expect(reads).toBeLessThan(500)
 })
+
+test('charts a brief change late in a run, if the scenario handles its report', () => {
+  const simulation = new Simulation({
+    seed: 1,
+    topology: ring(3),
+    protocol: (host) => ({ onMessage() {}, onCommand: (level) => host.report('level', level) }),
+  })
+  let level = 0
+  const on = { level: (_node, detail) => (level = detail.value) }
+  const world = worldOf(simulation, 'level', { on, measures: { level: () => level }, state: () => 'up' })
+  for (const [until, value] of [
+    [99_000, 0],
+    [99_010, 1],
+    [99_020, 0],
+  ]) {
+    simulation.run({ until })
+    simulation.command(0, { type: 'set', value })
+  }
+  simulation.run({ until: 100_000 })
+  expect(world.curves(20_000).measured.points.map(([, value]) => value)).toContain(1)
+})
