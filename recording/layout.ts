@@ -27,12 +27,9 @@ function isRing(topology: Topology): boolean {
   return true
 }
 
-/** Node 0 goes in the center if it has neighbors, unless it would cover a link between two opposite nodes. */
+/** Node 0 goes in the center if it has neighbors. Three nodes are then in a line, which suits only a star. */
 function canCenterFirstNode(topology: Topology): boolean {
-  const halfTurn = (topology.size - 1) / 2
-  for (let node = 1; node < topology.size; node++)
-    if (topology.neighbors(node).some((peer) => peer > 0 && Math.abs(peer - node) === halfTurn)) return false
-  return topology.degree(0) > 0
+  return topology.degree(0) > (topology.size === 3 ? 1 : 0)
 }
 
 function circle(size: number, centerNodeCount: number): Float32Array {

@@ -23,9 +23,9 @@ test("puts Kademlia's node 0 in the center of the circle only when it's the boot
   expect(isFirstNodeCentered({ size: 30, tables: 'join' })).toBe(true) // Every node joins through node 0.
 })
 
-test('keeps node 0 out of the center if it would cover a link', () => {
+test('puts node 0 in the center, unless that would flatten a triangle', () => {
   const isCentered = [ring(3), complete(3), complete(5), star(3), star(5)].map(
     (each) => layOut(each, undefined)[1] === 0.5,
   )
-  expect(isCentered).toEqual([false, false, false, true, true])
+  expect(isCentered).toEqual([false, false, true, true, true])
 })
