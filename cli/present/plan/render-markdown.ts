@@ -110,14 +110,20 @@ function withoutComments(text: string): string {
     const after = rest.slice(comment.lastIndex)
     const marked = `<!--\uFFFF${found[0].slice('<!--'.length)}`
     const tokens = commentParser.parse(before + marked + after, {}).flatMap((token) => token.children ?? token)
-    const { type = '', content = '' } = tokens.find((token) => token.content.includes('\uFFFF')) ?? {}
-    // An indented block that starts with a comment is more likely a note than code.
-    const isCode = type === 'fence' || type === 'code_inline' || (type === 'code_block' && !/^\s*<!--/.test(content))
-    if (isCode) continue
+    const token = tokens.find(({ content }) => content.includes('\uFFFF'))
+    if (token !== undefined && isCode(token, before, after)) continue
     rest = before + blank(found[0]) + after
     comment.lastIndex = found.index
   }
   return rest
+}
+
+/** A comment may be private, so it counts as code only if a typo or an indent can't explain it. */
+function isCode({ type, content, map }: Token, before: string, after: string): boolean {
+  if (type === 'code_inline') return /`[^\n]*$/.test(before) && /^[^\n]*`/.test(after)
+  if (type === 'code_block') return !/(?:^|\n)[ \t>]*$/.test(before)
+  // A fence spans its lines and its two markers, unless it's never closed.
+  return type === 'fence' && map![1] - map![0] === content.split('\n').length + 1 && content.endsWith('\n')
 }
 
 /** A title also appears where formulas don't render, such as on phones, so it spells out commands such as \log. */

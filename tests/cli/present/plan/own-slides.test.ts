@@ -87,10 +87,15 @@ test.each([
   expect([html.match(/&lt;!--.*--&gt;|hidden/g), notesHtml]).toEqual([['&lt;!-- shown --&gt;'], '<p>Notes</p>\n'])
 })
 
-test.each(['It`s\n<!-- hidden `a` -->', '    <!-- hidden -->', 'A <!-- hidden\n\nhidden -->', '> <!-- hidden -->'])(
-  'hides the comment in %j',
-  (body) => expect(slideWith(`${body}\n\nEnd`).html).not.toContain('hidden'),
-)
+test.each([
+  'It`s\n<!-- hidden `a` -->',
+  '    <!-- hidden -->',
+  'A <!-- hidden\n\nhidden -->',
+  '> <!-- hidden -->',
+  '    a\n    <!-- hidden -->',
+  '```\na\n<!-- hidden -->',
+  'It`s <!-- hidden -->\nit`s',
+])('hides the comment in %j', (body) => expect(slideWith(`${body}\n\nEnd`).html).not.toContain('hidden'))
 
 test('a code block that starts a list item ends before the next slide', () => {
   expect(read('- ```\n  a\n  ```\n\n---\n\n```\nb\n```').slides).toHaveLength(2)
