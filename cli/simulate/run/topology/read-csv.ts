@@ -125,9 +125,10 @@ function headerlessLayout({ rows, delimiter }: Table): Layout {
     notes.push(`Read ${quote(ends.join())} as a link. If it's a header, rename these columns to "from" and "to".`)
 
   // CAIDA's third column is the business relationship between two autonomous systems, from -1 to 2.
+  const values = new Set(rows.map(({ cells }) => cells[2]))
   const isRelationship =
     rows.every(({ cells }) => /^[\d.]+,[\d.]+,(?:-1|[012])$/.test(cells.slice(0, 3).join())) &&
-    rows.some(({ cells }) => cells[2] === '-1' || (delimiter === '|' && cells[2] === '0'))
+    (values.has('-1') || (delimiter === '|' && values.has('0') && !values.has('2')))
   if (!isRelationship && rows.some(({ cells }) => cells[2]))
     notes.push('The file has no header, so the third column is read as the latency (in ms unless it has a unit).')
   const names = ['from', 'to', isRelationship ? 'relationship (column 3)' : unnamedLatency]
