@@ -32,6 +32,7 @@ test('only the files that no test looks at are reported as uncovered', () => {
 test('the browser visits the changed decks in one run, except one that was only reworded', () => {
   const changes = ['05-eclipse', '07-nat', '08-dos'].map((id) => edit(`slides/${id}/slides.md`, id === '07-nat'))
   expect(selectChecks(changes, new Map()).runs.filter(({ file }) => file.startsWith('tests/e2e/'))).toEqual([
+    { file: 'tests/e2e/slides/walk-tags.sampled.test.ts', isRelease: true, cases: '05-eclipse|08-dos' },
     { file: 'tests/e2e/slides/walk.sampled.test.ts', isRelease: true, cases: '05-eclipse|08-dos' },
   ])
 })
