@@ -29,7 +29,7 @@ async function clear(page: Page, next: string): Promise<void> {
 /** Links that differ only in a section, a search term, a run's settings, a step of a lab, or a deck open the same page. */
 const pageKey = (url: string): string =>
   url
-    .replace(/#\d*$|(?<=#[\w-]+)\/[\w-]+$|(?<=\/read\/.*)#.*|\?search=.*|(?<=\/playground\/[^?]+)\?.*/, '')
+    .replace(/#\d*$|(?<=#[\w-]+)\/[\w-]+$|(?<=\/read\/.*)#.*|\?(?:search|q)=.*|(?<=\/playground\/[^?]+)\?.*/, '')
     .replace(/(?<=\?module=).*/, '')
     .replace('index.html', '')
 

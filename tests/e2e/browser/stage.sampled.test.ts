@@ -224,13 +224,14 @@ describe.runIf(isRelease)('during a talk', () => {
     await late.context().close()
   })
 
-  test('pressing Q shows the join URL everywhere, and the presenter’s QR code only in the presenter view', async () => {
+  test('pressing Q shows the join URL everywhere, and offers the presenter’s QR code only in the presenter view', async () => {
     await projector!.keyboard.press('q')
     for (const page of [projector, notes, phone, first, second]) {
       const codes = page!.locator('.invitation')
       await eventually(() => codes.innerText()).toContain(`127.0.0.1:${port}`)
       const isPresenterView = page === notes || page === phone
-      expect(await codes.getByRole('img', { name: words.stage.phone }).count()).toBe(isPresenterView ? 1 : 0)
+      expect(await codes.getByRole('button', { name: words.stage.showKey }).count()).toBe(isPresenterView ? 1 : 0)
+      expect(await codes.getByRole('img', { name: words.stage.phone }).count()).toBe(0)
     }
     await notes!.keyboard.press('q')
     await eventually(() => first!.locator('.invitation').count()).toBe(0)
