@@ -113,8 +113,8 @@ export interface Finding {
   readonly isChoice?: true
   /** Set if the student hasn't started the task, and no later task depends on it. */
   readonly isUnstarted?: true
-  /** Set if we didn't look for a smaller run. */
-  readonly isFullSize?: true
+  /** Set if `spec` is smaller than the run that failed first. */
+  readonly isShrunk?: true
   /** Set if the run's zero-delay timers were merged into the events that set them. */
   readonly hasMergedTimers?: true
   /** Set if the run's nodes shared one realm. A `TaskRecorder` adds it. */

@@ -85,7 +85,7 @@ export function toExplanation(
   { lab, isHidden, task }: { readonly lab: string; readonly isHidden?: boolean; readonly task?: string | undefined },
 ): Explanation {
   if (isHidden) return { happened: `a hidden test breaks the rule ${finding.rule ?? 'of this task'}` }
-  const { cause, spec, call, isChoice, isFullSize, logs } = finding
+  const { cause, spec, call, isChoice, isShrunk, logs } = finding
   const facts = {
     property: onOneLine(finding.property),
     ...(finding.condition !== undefined && { faults: onOneLine(finding.condition) }),
@@ -97,11 +97,13 @@ export function toExplanation(
     debug: task === undefined || finding.kind === 'missing' ? undefined : debugCommand(lab, task),
   }
   if (call !== undefined) return { ...facts, call: onOneLine(call) }
+  // A dashboard can't show the faults that a search added.
+  const hasDashboard = isIncident(findScenario(spec.scenario)) && !isChoice && !spec.actions?.length
   return {
     ...facts,
     seed: String(spec.seed),
-    network: onOneLine(describeNetwork(finding)) + (isChoice || isFullSize ? '' : ' (smallest failing run found)'),
-    dashboard: isFullSize && isIncident(findScenario(spec.scenario)) ? dashboardCommand(lab, spec) : undefined,
+    network: onOneLine(describeNetwork(finding)) + (isShrunk ? ' (smallest failing run found)' : ''),
+    dashboard: hasDashboard ? dashboardCommand(lab, spec) : undefined,
     replay: onOneLine(`npx peerlab run ${replayArgument(replayLink(finding, lab), lab, task)}`),
   }
 }

@@ -122,7 +122,7 @@ export async function judgeRuns(
     const bounds = (['bytes', 'entries'] as const).map((kind) => boundsState(lab, kind, peaks[kind]))
     // A run that was stopped early misses its goals for that reason, so we report the limit first.
     const finding = firstFinding(evidence, []) ?? firstFinding(evidence, [...properties, ...bounds])
-    if (finding !== undefined) return { finding: { ...finding, isFullSize: true } }
+    if (finding !== undefined) return { finding }
     for (const each of properties.flatMap((property) => property.measure?.(evidence) ?? []))
       if (each.value >= (measured.get(each.name)?.value ?? 0)) measured.set(each.name, each)
   }

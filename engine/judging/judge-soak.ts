@@ -88,7 +88,9 @@ async function shrink<E extends Evidence>(original: Finding, soak: Soak<E>, harn
     if (actual.finding?.property !== original.property || actual.finding.kind !== original.kind) return
     const reference = runPhases(soak, candidate, await harness.reference(), harness)
     events += reference.evidence.trace.length
-    if (reference.finding === undefined) [finding, phases] = [actual.finding, candidate]
+    if (reference.finding !== undefined || countOperations(candidate) === countOperations(phases)) return
+    finding = { ...actual.finding, isShrunk: true }
+    phases = candidate
   }
   await attempt(phasesUntil(phases, failureTime(original)))
   for (const count of [1, 2]) if (phases.length > count) await attempt(phases.slice(-count))
@@ -102,6 +104,8 @@ async function shrink<E extends Evidence>(original: Finding, soak: Soak<E>, harn
     ...(causes.length > 0 && { cause: causes.map(asSentence).join(' ') }),
   }
 }
+
+const countOperations = (phases: readonly Phase[]): number => phases.reduce((sum, { times }) => sum + times, 0)
 
 function failureTime({ why }: Finding): Millis {
   return why.at(-1)?.time ?? Infinity

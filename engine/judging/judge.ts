@@ -84,7 +84,7 @@ export async function judgeCases<E extends Evidence>(
     if (finding?.kind === 'missing') return { finding }
     if (finding !== undefined) {
       const { reference } = harness
-      if (reference === undefined || isFullSize) return { finding: { ...finding, isFullSize: true } }
+      if (reference === undefined || isFullSize) return { finding }
       return { finding: await shrink(finding, properties, { ...harness, reference }) }
     }
     for (const property of properties) if (property.measure !== undefined) measured.push(property.measure(evidence))
@@ -194,7 +194,7 @@ async function shrink<E extends Evidence>(
       if (runs++ >= maxShrinkRuns || events >= maxShrinkEvents) return smallest
       const smaller = await checkCandidate(spec, properties, countingHarness)
       if (smaller?.property !== original.property || smaller.kind !== original.kind) continue
-      smallest = smaller
+      smallest = { ...smaller, isShrunk: true }
       hasShrunk = true
       break
     }

@@ -20,7 +20,7 @@ export async function shrinkFaults<
     if (trial.finding === undefined) {
       start += groupSize
     } else {
-      smallest = trial
+      smallest = { ...trial, finding: { ...trial.finding, isShrunk: true } }
       hasShrunk = true
     }
     if (start < smallest.faults.length) continue

@@ -130,7 +130,7 @@ async function checkStage([stage, properties, attacks = []]: Case, createSubject
   const { spec } = found
   const subject = await createSubject()
   const ownFiles = ownPartFiles(subject).join(', ')
-  const finding: Finding = { ...withAuditNote(found, spec), isFullSize: true }
+  const finding = withAuditNote(found, spec)
   if (ownFiles === '' || finding.kind === 'missing') return { finding }
   const withBuiltInParts = { ...spec, parameters: { ...spec.parameters, builtInParts: true } }
   const control = firstFinding(observe(withBuiltInParts, subject), properties, limits)

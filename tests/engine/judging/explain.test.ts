@@ -48,7 +48,7 @@ test('a failure report truncates a long event chain, summarizes the network, and
     '                8 ms  node 7 step 8',
     'seed      7',
     'network   9 nodes, random-regular, degree 4, 25% loss, crash at 0 ms, crash at 10 ms, crash at 20 ms, crash at 30 ms, ' +
-      '2 more until 50 ms (smallest failing run found)',
+      '2 more until 50 ms',
   ])
   expect(text(8, 4)).not.toContain('more')
   // The output must not contain anything that would let a student reproduce the hidden test.
