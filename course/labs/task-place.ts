@@ -16,6 +16,8 @@ export interface TaskPlace {
   readonly line: number
   /** The declarations that the task is about. If this is empty, any part of the file may matter. */
   readonly ranges: readonly LineRange[]
+  /** Set if the task names no declaration and no TODO is left, so that `line` says nothing about the task. */
+  readonly isFallback?: true
 }
 
 /**
@@ -45,8 +47,9 @@ export function taskPlace(
       .exec(lines[line - 1]!)?.[1]
       ?.split(/, */)
       .includes(taskId)
-  const declaration = ranges[0] ?? findDeclaration(lines, exports[0] ?? '')
-  return { file, line: todos.find(namesTask) ?? todos[0] ?? declaration?.from ?? 1, ranges }
+  const line = todos.find(namesTask) ?? todos[0] ?? ranges[0]?.from
+  if (line !== undefined) return { file, line, ranges }
+  return { file, line: findDeclaration(lines, exports[0] ?? '')?.from ?? 1, ranges, isFallback: true }
 }
 
 const isTodo = (line: string): boolean => /(?:\/\/|\/?\*)\s*TODO\b/.test(line)

@@ -6,10 +6,6 @@ import type { TracedEvent } from '../core/trace.ts'
 import { describe } from '../core/validation.ts'
 import type { PacketPattern } from './diagram/focus.ts'
 import type { Evidence, SentPacket } from './evidence.ts'
-import { ms } from './format.ts'
-import type { Property } from './property.ts'
-import { show } from './subject/show.ts'
-import { brokenRule } from './violation.ts'
 
 /** The fields of a value that hasn't been validated, such as one that a student's code produced. */
 export type AnyFields = { readonly [field: string]: Data | undefined }
@@ -55,6 +51,7 @@ export interface Commanded<C extends Message = AnyMessage> extends Occurrence {
 }
 
 export interface Reported extends Occurrence {
+  readonly name: string
   /** The fields of the report's detail. It's empty if the node passed anything but an object. */
   readonly detail: AnyFields
 }
@@ -98,50 +95,7 @@ export function sent<M extends Message = AnyMessage>(
 export function reported({ trace }: Pick<Evidence, 'trace'>, name: string, where?: Where): Reported[] {
   return trace.reports
     .filter(({ event, node }) => event === name && isAt(node, where))
-    .map(({ cause, time, node, detail }) => ({ event: { number: cause }, time, node, detail: fieldsOf(detail) }))
-}
-
-/**
- * Builds a property that fails if any node reports `name`.
- *
- * @param title the property in the student's terms, such as "a live node is never declared dead"
- * @param isForbidden if given, only the reports that it accepts are violations
- */
-export function neverReported<E extends Evidence>(
-  title: string,
-  name: string,
-  isForbidden: (report: Reported, evidence: E) => boolean = () => true,
-): Property<E> {
-  return {
-    title,
-    check(evidence) {
-      const report = reported(evidence, name).find((each) => isForbidden(each, evidence))
-      if (report === undefined) return undefined
-      const detail = Object.keys(report.detail).length === 0 ? '' : ` with ${show(report.detail)}`
-      return {
-        rule: `never-report/${name}`,
-        sentence: { should: `Node ${report.node} should not report '${name}'`, but: `it did${detail}` },
-        note: `The rule is that ${title}.`,
-        expected: `node ${report.node} not to report '${name}'`,
-        happened: `at ${ms(report.time)} node ${report.node} reported '${name}'${detail}`,
-        at: report.event.number,
-        report: detail === '' ? name : { event: name, detail: report.detail as Data },
-      }
-    },
-  }
-}
-
-/**
- * Builds a property that fails if a query finds nothing, so that the rules about its results can't pass unchecked.
- *
- * @param what One result, such as `a finished read`.
- */
-export function atLeastOne<E extends Evidence>(what: string, select: (evidence: E) => readonly unknown[]): Property<E> {
-  const facts = { should: `The run should include ${what}`, but: 'there was none to check' }
-  return {
-    title: `the run includes ${what}`,
-    check: (evidence) => (select(evidence).length > 0 ? undefined : brokenRule('run/nothing-to-check', facts)),
-  }
+    .map(({ cause, time, node, detail }) => ({ event: { number: cause }, time, node, name, detail: fieldsOf(detail) }))
 }
 
 /** Returns the fields of a message or a report's detail, or no fields if the value isn't an object. */

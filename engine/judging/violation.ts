@@ -106,6 +106,7 @@ function pickPointers(pointers: Pointers): Pointers {
     lineNote: pointers.lineNote,
     about,
     isStale,
+    isStalled: pointers.isStalled,
     forgot,
     comparison,
     measured,

@@ -103,16 +103,15 @@ export function placeLines(
   { hasContext }: { hasContext: boolean },
 ): string[] {
   if (place === undefined) return []
-  if (!isAttempted) return codeLines(place, out, hasContext)
-  if (place.note === undefined) return wrap(out.dim(`Your code is in ${place.path}`), out.columns)
   const { taskLine: _taskLine, ...marked } = place
-  return codeLines(marked, out, hasContext)
+  return codeLines(isAttempted ? { ...marked, isFallback: true } : place, out, hasContext)
 }
 
 /** The file and line, the code on that line, and what it did. The context is the line before it. */
 export function codeLines(place: CodePlace, out: Output, hasContext = false): string[] {
-  const { path, line, source = [], note, method, kind, callers, taskLine } = place
-  if (note === undefined) return wrap(`Edit ${path}:${line}`, out.columns)
+  const { path, line, source = [], note, method, kind, callers, taskLine, isFallback } = place
+  if (note === undefined)
+    return wrap(isFallback ? out.dim(`Your code is in ${path}`) : `Edit ${path}:${line}`, out.columns)
   // Quoting the handler would draw the eye away from the line to edit.
   if (taskLine !== undefined && kind === 'entry')
     return [...wrap(placeHeading(place), out.columns), out.orange(truncate(`  ${note}`, out.columns))]

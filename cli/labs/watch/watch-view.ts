@@ -59,6 +59,8 @@ export interface LocatedFailure {
 
 /** The line that's responsible for a failure. Without a note, it's just where the student works on the task. */
 export interface CodePlace {
+  /** Set if `line` isn't worth showing without a `note`. */
+  readonly isFallback?: true | undefined
   readonly path: string
   readonly line: number
   /** The lines of the file. */
@@ -150,12 +152,12 @@ export function findPlace(
   const pathOf = (file: string): string => join(dirname(main), printable(file))
   const read = (file: string) => (existsSync(pathOf(file)) ? readText(pathOf(file)) : undefined)
   const files = language === 'ts' ? manifest.files : [basename(main)]
-  const { file, line, ranges } = taskPlace(
+  const { file, line, ranges, isFallback } = taskPlace(
     { ...manifest, files },
     task,
     Object.fromEntries(files.map((name) => [name, read(name)])),
   )
-  if (code === undefined) return { path: pathOf(file), line }
+  if (code === undefined) return { path: pathOf(file), line, isFallback }
   const isElsewhere =
     file === code.file && ranges.length > 0 && ranges.every(({ from, to }) => code.line < from || code.line > to)
   return {

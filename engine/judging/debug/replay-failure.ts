@@ -20,7 +20,7 @@ export interface Replay {
   /** The name of the class under test. */
   readonly class: string
   readonly location: FailureLocation
-  /** The number of the event at `location`, or of the code's last event if the failure is about the whole run. */
+  /** The number of the event at `location`, or undefined if the failure is about the whole run. */
   readonly event: number | undefined
   /** The handlers that the finding points at, by event number. Their effects have stack traces. */
   readonly handlers: ReadonlyMap<number, TracedHandler>
@@ -72,8 +72,9 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
   const { run, trace } = record
   const { simulation } = run.session
   const isCrash = finding.kind === 'crashed'
-  const lastStep = isCrash || finding.why.length === 0 ? Infinity : Math.max(...finding.why.map(({ time }) => time))
-  const { due = 0, related = [] } = finding.focus ?? {}
+  const { due = 0, related = [], isStalled } = finding.focus ?? {}
+  const needsWholeRun = isCrash || isStalled === true || finding.why.length === 0
+  const lastStep = needsWholeRun ? Infinity : Math.max(...finding.why.map(({ time }) => time))
   const lastEvent = Math.max(...[marked, ...related].map((event) => event ?? 0))
   const events: number[] = []
   const onSlice = (): void => {
@@ -91,7 +92,7 @@ export function replayFailure(finding: Finding, recorder: SubjectRecorder, optio
     isCrash && failure !== undefined
       ? { index: operations.length - 1, reason: 'threw' }
       : locateHandler(finding, operations, trace, events)
-  const event = location.reason === 'start' ? events.at(-1) : events[location.index]
+  const event = location.reason === 'start' ? undefined : events[location.index]
   return {
     evidence: evidenceOf({ ...record, changes: [], failure }),
     class: className,

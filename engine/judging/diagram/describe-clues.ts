@@ -10,7 +10,11 @@ import { formatClock, formatTimerTime, timerLabel } from './labels.ts'
 type Change = NonNullable<Clues['change']>
 
 /** Returns a sentence such as "At 3000 ms, `onTimer` removed piece 14 from `#pending`." */
-export function describeClues({ change, timer, handler }: Clues): string | undefined {
+export function describeClues({ change, timer, lostTimer, handler }: Clues): string | undefined {
+  if (lostTimer !== undefined) {
+    const { call, name, isCanceled } = lostTimer
+    return `${describeCall(call)} ${isCanceled ? 'canceled' : 'replaced'} ${timerLabel(name)} before it could fire.`
+  }
   if (timer !== undefined) {
     const { call, name, delay, replacedDueTime } = timer
     const skipped = handler && findCallWithoutTimer(handler)

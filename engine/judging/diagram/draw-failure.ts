@@ -132,7 +132,7 @@ function drawMeasurement(finding: Finding, replay: Replay | undefined): FailureD
 function drawRun(finding: Finding, { replay, sources, clues = {} }: FailureContext): FailureDiagram | undefined {
   if (replay === undefined) return undefined
   const fault = findFault(finding, replay.evidence, replay.event)
-  if (fault === undefined) return undefined
+  if (fault === undefined) return { ...writeHeadline(finding), setting: describeNetwork(replay) }
   const effects = replay.handlers.get(fault.event.number)?.effects
   const figure = drawSequence(finding, fault, replay.evidence, clues, effects)
   const code = finding.kind === 'crashed' ? undefined : responsibleCode(finding.focus ?? {}, fault, replay, sources)

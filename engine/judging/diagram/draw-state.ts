@@ -65,7 +65,9 @@ export function drawState(clues: HandlerClues, context: StateContext): HandlerSt
   const fields = clues.fields.filter((field) => isOwnState(field, sources))
   const properties = [focus.comparison?.name ?? [], focus.fields ?? []].flat()
   const call = { ...clues, ...context, fields, properties }
-  const needsState = focus.figure === undefined && context.origin === undefined && !isAboutValidation(call)
+  // The last change to an item that a node never got may be ordinary bookkeeping, which explains nothing.
+  const isExplained = context.origin !== undefined && !focus.isStalled
+  const needsState = focus.figure === undefined && !isExplained && !isAboutValidation(call)
   const rows = [showRequested, ...(needsState ? rules : [])].map((rule) => rule(call)).find(({ length }) => length > 0)
   return rows && { event: clues.event, title: writeTitle(call), rows: rows.slice(0, maxRows) }
 }
@@ -145,7 +147,8 @@ function showWrongValue(call: FailingCall): StateRow[] {
 
 function showLapsedTimer(call: FailingCall): StateRow[] {
   const { focus, timers, event, input, wrongEffect, hasThrown } = call
-  const mayNeedTimer = focus.timer === true || (input.kind === 'timer' && focus.report === undefined && !hasThrown)
+  const isAboutOutput = focus.report !== undefined || (focus.isStalled === true && focus.packet === undefined)
+  const mayNeedTimer = focus.timer === true || (input.kind === 'timer' && !isAboutOutput && !hasThrown)
   const isIdle = timers.every(({ setIn, endedIn }) => setIn > event || endedIn <= event)
   return mayNeedTimer && isIdle && wrongEffect === undefined ? [drawTimers(call)] : []
 }
@@ -173,7 +176,7 @@ function showMissingEntry({ fields, lookups, hasThrown, error }: FailingCall): S
 /** If a handler gave up, shows a counter that disagrees with the message, or else its last lookup. */
 function showGuard({ fields, lookups, effects, input, properties, hasThrown, focus }: FailingCall): StateRow[] {
   const isSilent = effects.every((effect) => effect.do !== 'send' && effect.do !== 'report')
-  if (hasThrown || !isSilent || (focus.due ?? 0) > input.now) return []
+  if (hasThrown || !(isSilent || focus.isStalled) || (focus.due ?? 0) > input.now) return []
   const message = input.kind === 'message' ? fieldsOf(unwrap(input.message)) : {}
   const counters = fields.flatMap((field) => {
     const received = message[plainName(field.name)]

@@ -18,7 +18,7 @@ export interface PacketPattern {
  */
 export type Item = { readonly [noun: string]: string | number }
 
-/** What a violation points at in its diagram. Without any of this, the diagram shows the causal chain. */
+/** What a violation points at in its diagram. Without any of this, the diagram shows the causal chain of `at`. */
 export interface Pointers {
   /** A packet or a message type. It's marked as wrong if the handler sent it, and as missing if it didn't. */
   readonly packet?: PacketPattern | string | undefined
@@ -60,6 +60,11 @@ export interface Pointers {
   readonly about?: Item | undefined
   /** The node should have removed the item in `about`, so the failure also says where it's still kept. */
   readonly isStale?: boolean | undefined
+  /**
+   * Nothing followed the marked event, so the rest of the run is searched too: for a change to the item in `about`, and
+   * for the end of a timer that never fired. `stalledAt` sets this.
+   */
+  readonly isStalled?: boolean | undefined
   /** The node acts as if it had forgotten this item. If it removed the item from its state, that gets the mark. */
   readonly forgot?: Item | undefined
   /** Two values in the same format. Their difference is highlighted. */

@@ -32,13 +32,17 @@ import {
 const maxCallers = 2
 const maxHelpers = 2
 
-/** Returns the earlier line that caused the failure: the one that removed a forgotten item, or that set a timer. */
+/** Returns the other line that caused the failure: the one that removed a forgotten item, or set or ended a timer. */
 export function earlierCode(
   { forgot }: Focus,
-  { change, timer }: Clues,
+  { change, timer, lostTimer }: Clues,
   replay: Replay,
   sources: SourceFiles,
 ): ResponsibleCode | undefined {
+  if (lostTimer !== undefined) {
+    const note = `${lostTimer.isCanceled ? 'Canceled' : 'Replaced'} ${timerLabel(lostTimer.name)}`
+    return withNote(topFrame(lostTimer.stack, sources), note)
+  }
   if (timer !== undefined) {
     const note = `Set ${timerLabel(timer.name)} to fire at ${formatTimerTime(timer.dueTime)}`
     return withNote(topFrame(timer.stack, sources), note)
@@ -135,7 +139,8 @@ export function responsibleCode(
   if (fault.kind === 'missing-report') return markEntry(definition, `${handled} without reporting '${fault.name}'`)
   // Without a wrong or missing output, a failure that spans several events may be the fault of any of them.
   const spansEvents = neglected !== undefined || related.some((each) => each !== undefined && each !== event.number)
-  if (fault.kind !== 'missing-packet') return spansEvents ? undefined : markEntry(definition, handled)
+  if (fault.kind !== 'missing-packet')
+    return spansEvents && !focus.isStalled ? undefined : markEntry(definition, handled)
   if (sent.length === 0) return markEntry(definition, `${handled} and returned without sending anything`)
   const { message, to } = fault.packet
   const receiver = to === undefined ? '' : ` to ${nameNode(to, nodeNames)}`

@@ -127,7 +127,9 @@ export function followDispatch(sources: SourceFiles, handler: Position, type: st
   if (body.match(new RegExp(test, 'g'))?.length !== 1) return handler
   const call = String.raw`(?:return \[?)?this\.(#?\w+)\([^\n]*`
   const branchEnd = String.raw`\n\s*(?:\}|else\b|case\b|default\b|break\b|if \(\S*(?:type|name) ===)`
-  const [, method] = new RegExp(`${test}(?::|[^\\n]*?\\))[\\s{]+${call}${branchEnd}`).exec(`${body}\n}`) ?? []
+  // If the condition also reads the node's state, the method may never have been called.
+  const conditionEnd = String.raw`(?::|(?:(?!this\.).)*?\))`
+  const [, method] = new RegExp(`${test}${conditionEnd}[\\s{]+${call}${branchEnd}`).exec(`${body}\n}`) ?? []
   return (method === undefined ? undefined : findDefinition(sources, method)) ?? handler
 }
 

@@ -32,7 +32,8 @@ export interface Selection {
   readonly showsSiblings: boolean
 }
 
-export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, { change, timer }: Clues): Selection {
+export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, clues: Clues): Selection {
+  const { change, timer, lostTimer } = clues
   const { trace, sentBy } = evidence
   const { event: marked } = fault
   const { nodes: named = [], neglected, nodeOrder = [], due, background = true } = finding.focus ?? {}
@@ -59,7 +60,8 @@ export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, {
   addRow(marked)
   for (const node of ['packet' in fault ? fault.packet.to : undefined, neglected?.node, ...named]) addNode(node)
   const firedEarly = due !== undefined && timer !== undefined && timer.dueTime <= due ? timer.endedIn : undefined
-  for (const number of [timer?.setIn ?? change?.call.event, firedEarly, ...related]) addRow(findEvent(number))
+  for (const number of [timer?.setIn ?? (lostTimer ?? change)?.call.event, firedEarly, ...related])
+    addRow(findEvent(number))
   const isExplained = rows.size > 1 || due !== undefined
   addSender(marked)
   if (background) {
@@ -75,7 +77,7 @@ export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, {
       if (isLikeFault(packet, fault) || (!isExplained && fault.kind !== 'packet' && fault.kind !== 'report'))
         addNode(packet.to)
   }
-  const origin = timer === undefined ? findEvent(change?.call.event) : undefined
+  const origin = timer === undefined ? findEvent((lostTimer ?? change)?.call.event) : undefined
   // A message about another item can explain why this one was removed or overwritten, but not why it was added.
   const isIncidental = origin !== undefined && change?.kind === 'added' && matchItem(origin, finding.focus) === 'other'
   if (origin !== undefined && nodes.has(origin.peer) && !isIncidental) addSender(origin)
@@ -181,6 +183,10 @@ export function isLikeFault({ message }: SentPacket, fault: Fault): boolean {
 
 export function isArrivalOf({ cause, to, message }: SentPacket, event: TracedEvent): boolean {
   return event.kind === 'message' && event.cause === cause && event.node === to && isSame(event.subject, message)
+}
+
+export function isLost({ cause, to, message }: SentPacket, { trace }: Evidence): boolean {
+  return trace.drops.some((drop) => drop.cause === cause && drop.to === to && isSame(drop.message, message))
 }
 
 export function isSame(message: unknown, other: unknown): boolean {

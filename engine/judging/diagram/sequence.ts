@@ -12,7 +12,7 @@ import type { Effect } from '../subject/subject.ts'
 import type { DiagramEvent, DiagramMessage, DiagramNode, PendingTimer, SequenceFigure } from './failure-diagram.ts'
 import { findEffect, type Fault } from './find-fault.ts'
 import { labelOf, summaryOf, timerLabel } from './labels.ts'
-import { isArrivalOf, isLikeFault, isSame, maxRows, selectRows, type Selection } from './select-rows.ts'
+import { isArrivalOf, isLikeFault, isLost, maxRows, selectRows, type Selection } from './select-rows.ts'
 import { labelChange } from './describe-clues.ts'
 
 /** Besides the fault and the packets whose arrival is shown, a row draws at most this many. */
@@ -111,7 +111,11 @@ function describeReports(reports: readonly TracedReport[], fields: Selection['fi
   ]
 }
 
-function labelClue(event: number, { change, timer }: Clues): string | undefined {
+function labelClue(event: number, { change, timer, lostTimer }: Clues): string | undefined {
+  if (lostTimer !== undefined)
+    return lostTimer.call.event === event
+      ? `${lostTimer.isCanceled ? 'cancels' : 'replaces'} ${timerLabel(lostTimer.name)}`
+      : undefined
   if (timer !== undefined) return timer.setIn === event ? `sets ${timerLabel(timer.name)}` : undefined
   return change?.call.event === event ? labelChange(change) : undefined
 }
@@ -221,10 +225,6 @@ function isPlayed(peer: number, rows: Selection['rows'], evidence: Evidence): bo
     injections.some(({ time }) => time >= from && time < until),
   )
   return speaksWhileDown || scriptedNodes(spec).has(peer)
-}
-
-function isLost({ cause, to, message }: SentPacket, { trace }: Evidence): boolean {
-  return trace.drops.some((drop) => drop.cause === cause && drop.to === to && isSame(drop.message, message))
 }
 
 function describeRow(

@@ -12,6 +12,7 @@ import { fieldsOf } from '../queries.ts'
 import type { Effect, FieldLookup, NodeEvent, Subject } from '../subject/subject.ts'
 import { findChange, type ChangeQuery, type StateChange } from './find-change.ts'
 import { createMatcher, findItem } from './find-item.ts'
+import { findLostTimer, type LostTimer } from './lost-timer.ts'
 import { NodeHistory, type HandlerCall } from './node-history.ts'
 import { readFields, type FieldHistory } from './read-fields.ts'
 import { isLibraryTimer, type TimerRecord } from './timer-log.ts'
@@ -42,6 +43,8 @@ export interface Clues {
   readonly change?: (StateChange & { readonly item: string }) | undefined
   /** The timer whose delay decided when the node acted, and the call that set it. */
   readonly timer?: (TimerRecord & { readonly call: HandlerCall; readonly stack: string | undefined }) | undefined
+  /** A timer that the marked handler set, and the call that canceled or replaced it. */
+  readonly lostTimer?: LostTimer | undefined
   /** The node's timers after the marked event, soonest first. */
   readonly pendingTimers?: readonly TimerRecord[]
 }
@@ -61,6 +64,7 @@ export async function investigate(
   if (fault === undefined || fault.kind === 'unknown' || focus.measured !== undefined) return {}
   const history = new NodeHistory(replay, fault.event.node, createSubject)
   const timing = focus.timer ? await findTimers(focus, fault.event, replay, history) : {}
+  const lostTimer = fault.kind === 'packet' && focus.isStalled ? await findLostTimer(fault, replay, history) : undefined
   const markedCall = history.calls.find(({ event }) => event === fault.event.number)
   // A handler often throws because the entry that it looks up has been removed.
   const lookedUp = finding.kind === 'crashed' && markedCall ? identifyItem(markedCall.input) : undefined
@@ -71,7 +75,7 @@ export async function investigate(
   const query: ChangeQuery = {
     history,
     search: (state) => findItem(state, item, nodeOf),
-    until: fault.event.number,
+    until: focus.isStalled ? Infinity : fault.event.number,
     isForgotten: item === focus.forgot || item === lookedUp,
     since: (focus.forgot && focus.related?.[0]) ?? 0,
   }
@@ -84,7 +88,7 @@ export async function investigate(
   const call = earlierCall ?? markedCall
   // Saying that the node kept an item suggests that it was wrong to, which only the check can know.
   const keptIn = query.isForgotten || focus.isStale ? change?.keptIn : undefined
-  const clues = { ...timing, change: change && { ...change, keptIn, item: name } }
+  const clues = { ...timing, lostTimer, change: change && { ...change, keptIn, item: name } }
   if (call === undefined) return clues
   const { node } = fault.event
   const { effects = [], lookups = [] } = replay.handlers.get(call.event) ?? {}

@@ -1,5 +1,13 @@
 import { groupBy, type Address, type TracedReport } from '@peerlab/engine'
-import { brokenRule, bytesOf, ms, type Evidence, type Property, type SentPacket } from '@peerlab/engine/judging'
+import {
+  brokenRule,
+  bytesOf,
+  ms,
+  stalledAt,
+  type Evidence,
+  type Property,
+  type SentPacket,
+} from '@peerlab/engine/judging'
 
 export const bootnode = 0
 
@@ -55,7 +63,8 @@ export function membershipEvidence(evidence: Evidence): MembershipEvidence {
 /** Addresses are random, so a report proves that the node has discovered the peer. Crashes come without warning. */
 export const listsAreAccurate: Property<MembershipEvidence> = {
   title: `every peer lists all live peers, and drops a crashed one within ${ms(detectionDeadlineMs)}`,
-  check({ run, peers, crashOf, changesOf }) {
+  check(evidence) {
+    const { run, peers, crashOf, changesOf } = evidence
     const endOf = (node: number): number => crashOf(node)?.time ?? Number(run.parameters['duration'])
     for (const node of peers) {
       for (const peer of peers.filter((other) => other !== node)) {
@@ -75,7 +84,8 @@ export const listsAreAccurate: Property<MembershipEvidence> = {
           return brokenRule('discovery-challenge/never-learned', {
             should: `Node ${node} should list node ${peer} by ${ms(settledAtMs)}`,
             but: "it hadn't called host.report('learned', { peer }) with that node's address",
-            shows: ['line'],
+            ...stalledAt(evidence, node),
+            neglected: { node: peer, mark: 'never listed' },
           })
         }
         const crash = crashOf(peer)

@@ -1,5 +1,5 @@
 import { groupBy, type Message } from '@peerlab/engine'
-import { brokenRule, bytesOf, show, type Evidence, type Property } from '@peerlab/engine/judging'
+import { brokenRule, bytesOf, show, stalledAt, type Evidence, type Property } from '@peerlab/engine/judging'
 import { divergedStores } from '@peerlab/engine/scenarios'
 
 type Report = Evidence['trace']['reports'][number]
@@ -90,16 +90,16 @@ export const learnsOnlyWhatArrived: Property<RepairEvidence> = {
 
 export const converges: Property<RepairEvidence> = {
   title: 'both replicas learn every write that they missed',
-  check({ repairs, trace }) {
+  check(evidence) {
+    const { repairs } = evidence
     const missed = repairs.filter(({ report }) => report === undefined)
     if (missed[0] === undefined) return undefined
     const { node, key } = missed[0]
     return brokenRule('partitions-challenge/converge', {
       should: `Node ${node} should report the newest value of key "${key}" as learned`,
       but: 'it never did',
+      ...stalledAt(evidence, node, { from: 1 - node }),
       note: `${missed.length} of ${repairs.length} writes were unreported at the end of the run.`,
-      mark: 'last message',
-      at: [...trace.events()].findLast((event) => event.node === node && event.kind === 'message')?.number ?? 0,
     })
   },
 }

@@ -46,5 +46,5 @@ test.each([
   ['the export', ['', 'export class Node {}'], 2],
   ['the first line', [], 1],
 ])('falls back to %s if the method is gone', (_, lines, line) => {
-  expect(placeIn(lines, ['renamed'])).toEqual({ file: 'a.ts', line, ranges: [] })
+  expect(placeIn(lines, ['renamed'])).toEqual({ file: 'a.ts', line, ranges: [], isFallback: true })
 })

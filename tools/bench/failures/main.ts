@@ -4,7 +4,7 @@
  * Usage: npm run bench -- failures [--figures] [lab | lab/task | lab/known-wrong-solution]...
  */
 import { parseArgs } from 'node:util'
-import { explain, type Finding, type Mistake } from '@peerlab/engine/judging'
+import { explain, hasPlace, type Finding, type Mistake } from '@peerlab/engine/judging'
 import { mistakesOf } from '../../../cli/grading/lab/contract-of.ts'
 import { findManifest, readManifests, type Manifest } from '../../../cli/grading/lab/manifest.ts'
 import { patchedSolution, solutionText } from '../../../cli/labs/starter/solution-text.ts'
@@ -54,6 +54,7 @@ async function showMistake({ id: lab, files }: Manifest, mistake: Mistake): Prom
 
 function checkFinding(finding: Finding, lab: string, { says, task }: Mistake): void {
   if (finding.rule === undefined) printProblem('no rule ID')
+  if (!hasPlace(finding)) printProblem('no place in the run')
   if (!says.test(explain(finding, lab, false, task)))
     printProblem(`${says} doesn't match\n    expected  ${finding.expected}\n    happened  ${finding.happened}`)
 }
