@@ -43,19 +43,24 @@ export function stepAt(trace: Trace, event: number, nodeNames?: readonly string[
 
 /**
  * Describes up to `count` steps at or before `time` and up to `count` later steps, including reports and packet drops.
+ *
+ * @param node Keeps only what this node did, and what became of the packets that it sent or should have received.
  */
-export function stepsAround(trace: Trace, time: Millis, count = 6): Step[] {
+export function stepsAround(trace: Trace, time: Millis, count = 6, node?: number): Step[] {
+  const involves = (...nodes: number[]): boolean => node === undefined || nodes.includes(node)
   const near = <T extends { readonly time: Millis }>(all: readonly T[]): T[] => {
     const next = all.findIndex((each) => each.time > time)
     const middle = next < 0 ? all.length : next
     return all.slice(Math.max(0, middle - count), middle + count)
   }
-  const events = [...trace.events()].filter(({ kind }) => kind !== 'control')
+  const events = [...trace.events()].filter((event) => event.kind !== 'control' && involves(event.node, event.peer))
+  const drops = trace.drops.filter(({ from, to }) => involves(from, to))
+  const reports = trace.reports.filter((report) => involves(report.node))
   // Format only the steps near `time`, because a run can have a million events.
   const steps = [
     ...near(events).map((event) => ({ cause: event.number, ...toStep(event) })),
-    ...near(trace.drops).map((drop) => ({ cause: drop.cause, ...dropStep(drop) })),
-    ...near(trace.reports).map((report) => ({ cause: report.cause, ...reportStep(report) })),
+    ...near(drops).map((drop) => ({ cause: drop.cause, ...dropStep(drop) })),
+    ...near(reports).map((report) => ({ cause: report.cause, ...reportStep(report) })),
   ].sort((a, b) => a.time - b.time || a.cause - b.cause)
   return near(steps).map(({ time, node, text }) => ({ time, node, text }))
 }

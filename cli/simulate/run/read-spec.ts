@@ -7,6 +7,7 @@ import {
   scenarios,
   UnknownParameter,
   UnknownScenario,
+  type LinkNotes,
   type RunSpec,
 } from '@peerlab/engine'
 import { UsageError } from '../../shared/failure.ts'
@@ -39,9 +40,9 @@ export function readSpec({ what, extraArgs, seed, set = [], lab }: SpecRequest):
   return isLink(what) ? specFromLink(what, { seed, set, lab }) : specFromScenario(what, { seed, set, lab })
 }
 
-/** Returns the timestamp that a link points to, in ms. */
-export function readPlayhead(what: string | undefined): number | undefined {
-  return what !== undefined && isLink(what) ? readLink(what).playhead : undefined
+/** Returns what a link says about its run, such as a timestamp or a failure. */
+export function readNotes(what: string | undefined): LinkNotes {
+  return what !== undefined && isLink(what) ? readLink(what) : {}
 }
 
 /** Parses --until as a simulated time in ms. Returns undefined if there's no limit. */

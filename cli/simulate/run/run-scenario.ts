@@ -18,7 +18,7 @@ import { LabConsole } from './lab-console.ts'
 import { loadLabCode, locateInLab } from './load-lab-code.ts'
 import { Progress } from './progress.ts'
 import { fingerprintMismatchWarning } from './replay-warnings.ts'
-import { readPlayhead, readSpec, readUntil, type SpecRequest } from './read-spec.ts'
+import { readNotes, readSpec, readUntil, type SpecRequest } from './read-spec.ts'
 import { openRunFiles } from './run-files.ts'
 import { printSummary } from './summary.ts'
 import {
@@ -31,7 +31,7 @@ import { notePlaceholder } from '../scenarios/note-placeholder.ts'
 import { locateError } from '../../shared/locate-error.ts'
 import { resolveTaskLink } from './task-run.ts'
 import { hasOpenTasks, resolveLab } from './resolve-lab.ts'
-import { printUnreachedNodes, printEventsAround, printWhy, readWhy } from './why.ts'
+import { printUnreachedNodes, printLinkedEvents, printWhy, readWhy } from './why.ts'
 
 /** The unparsed arguments and options of `peerlab run`. */
 export interface RunRequest extends SpecRequest {
@@ -61,7 +61,8 @@ export async function runScenario(context: Context, request: RunRequest): Promis
   notePlaceholder(context, spec)
   const until = readUntil(request.until)
   const why = readWhy(request.why)
-  const playhead = json ? undefined : readPlayhead(what)
+  const notes = json ? {} : readNotes(what)
+  const { playhead } = notes
   const isTraced = why !== undefined || playhead !== undefined
   const progress = new Progress(context, json)
   const trace = new Trace({
@@ -74,9 +75,11 @@ export async function runScenario(context: Context, request: RunRequest): Promis
   const loadCode = (): Promise<SubstituteProtocol | undefined> => loadLabCode(spec, labConsole.add)
   const substitute = await loadCode()
   const files = openRunFiles(spec.scenario, request)
+  let startedRun: Run | undefined
   try {
     const observe = (): readonly Observer[] => [...(isTraced ? [trace] : []), ...files.observers]
     const run = makeRun(spec, { substitute, observe, adapt }, progress)
+    startedRun = run
     const custom = customScenario(spec.scenario)
     const maxEvents = custom === undefined || until !== undefined ? Infinity : maxCustomScenarioEvents
     const result = finishRun(run, until, () => progress.tick('Running', run), maxEvents)
@@ -102,7 +105,7 @@ export async function runScenario(context: Context, request: RunRequest): Promis
         hasOpenTasks: await hasOpenTasks(spec),
       })
     if (!json && why === undefined) printUnreachedNodes(context, run)
-    if (playhead !== undefined) printEventsAround(context, trace, playhead)
+    printLinkedEvents(context, run, trace, notes)
     labConsole.printExcerpt()
     if (!json && why !== undefined) printWhy(context, run, trace, why)
     if (!json && comparison !== undefined) printComparison(context, comparison)
@@ -111,6 +114,7 @@ export async function runScenario(context: Context, request: RunRequest): Promis
     if (comparison?.difference || mismatch !== undefined) process.exitCode = exitCodes.checksFailed
   } catch (error) {
     progress.clear()
+    if (error instanceof ProtocolError && startedRun) printLinkedEvents(context, startedRun, trace, notes)
     labConsole.printExcerpt()
     throw toUserError(error, spec)
   } finally {

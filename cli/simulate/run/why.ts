@@ -1,5 +1,7 @@
-import { Trace, type Run } from '@peerlab/engine'
+import type { LinkNotes, Run, Trace } from '@peerlab/engine'
+import { nameNodes, nodeAt } from '@peerlab/engine/judging'
 import { explainRumor, stepsAround, type Step } from '@peerlab/engine/measures'
+import { printable } from '../../grading/printable.ts'
 import type { Context } from '../../shared/context.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatMillis } from '../../shared/format.ts'
@@ -39,19 +41,37 @@ export function printWhy({ out }: Context, run: Run, trace: Trace, { node, rumor
   }
   const { answer, steps } = explainRumor(trace, simulation.topology, node, id)
   out.line(out.bold(`Why? ${answer.charAt(0).toUpperCase()}${answer.slice(1)}.`))
-  printSteps(out, steps)
+  printSteps(out, run, steps)
 }
 
-/** Prints the events around a link's timestamp. For a failed check, that's when the failure occurred. */
-export function printEventsAround({ out }: Context, trace: Trace, time: number): void {
+/** Prints the failure that a link records, if any, and the events around the link's timestamp. */
+export function printLinkedEvents(
+  { out }: Context,
+  run: Run,
+  trace: Trace,
+  { playhead, node, failure }: LinkNotes,
+): void {
+  if (failure !== undefined) {
+    out.line()
+    out.line(`${out.bold('The check failed:')} ${printable(failure)}`)
+    if (playhead === undefined)
+      out.line('The check names no event. To step through the run, use "open" instead of "run".')
+  }
+  if (playhead === undefined) return
+  const failingNode = failure === undefined ? undefined : node
+  const subject = failingNode === undefined ? 'Events' : `Node ${failingNode}'s events`
+  const moment = failure === undefined ? "the link's timestamp" : 'the failure'
   out.line()
-  out.line(out.bold(`Events around the link's timestamp (${formatMillis(time)}):`))
-  printSteps(out, stepsAround(trace, time))
+  out.line(out.bold(`${subject} around ${moment} (${formatMillis(playhead)}):`))
+  printSteps(out, run, stepsAround(trace, playhead, stepsPerSide, failingNode))
 }
 
-function printSteps(out: Context['out'], steps: readonly Step[]): void {
+const stepsPerSide = 6
+
+function printSteps(out: Context['out'], run: Run, steps: readonly Step[]): void {
   for (const { time, node, text } of steps) {
-    out.line(`  ${formatMillis(time).padStart(12)}  ${node < 0 ? '' : `node ${node} `}${text}`)
+    const named = printable(nameNodes(text, (address) => nodeAt({ run }, address)))
+    out.line(`  ${formatMillis(time).padStart(12)}  ${node < 0 ? '' : `node ${node} `}${named}`)
   }
 }
 
