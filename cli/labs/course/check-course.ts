@@ -114,11 +114,8 @@ async function* checkLab(manifest: Manifest, grader: Grader, select: SelectEdits
     }
   }
   for (const mistake of select(mistakes, 'mistakes')) {
-    yield {
-      lab,
-      check: `the known-wrong solution ${mistake.name} is caught`,
-      problem: await checkMistake(manifest, mistake, grader),
-    }
+    const result = await checkMistake(manifest, mistake, grader)
+    yield { lab, check: `the known-wrong solution ${mistake.name} is caught`, ...result }
   }
   if (solutionProblem !== undefined) return
   for (const design of select(await validDesignsOf(lab), 'designs')) {

@@ -1,7 +1,9 @@
 /** Grades edited copies of a lab's reference solution: the known-wrong ones must fail, and the valid ones must pass. */
 import {
   formatExplanation,
+  hasPlace,
   toExplanation,
+  type Finding,
   type Mistake,
   type Rewrite,
   type ValidDesign,
@@ -13,7 +15,11 @@ import { withOrigins, type DerivedFiles } from '../starter/derived-file.ts'
 import { patchedSolution, solutionText } from '../starter/solution-text.ts'
 import { commandLabels, findTimeout, gradeDerived, judgeLab, withLoadedCode } from './grade-derived.ts'
 
-export async function checkMistake(manifest: Manifest, mistake: Mistake, grader: Grader): Promise<string | undefined> {
+export async function checkMistake(
+  manifest: Manifest,
+  mistake: Mistake,
+  grader: Grader,
+): Promise<{ readonly problem: string | undefined; readonly warning?: string | undefined }> {
   const { id } = manifest
   const { task, says } = mistake
   const advice = `Update its changes in solutions/${id}/mistakes.ts.`
@@ -21,20 +27,29 @@ export async function checkMistake(manifest: Manifest, mistake: Mistake, grader:
   try {
     files = patchedSolution(id, manifest.files, mistake, 'mistakes.ts')
   } catch (error) {
-    return `${(error as Error).message}\n${advice}`
+    return { problem: `${(error as Error).message}\n${advice}` }
   }
   const timeout = await findTimeout(manifest, files, grader, task)
-  if (timeout !== undefined) return says.test(timeout) ? undefined : `task ${task} doesn't finish: ${timeout}`
+  if (timeout !== undefined)
+    return { problem: says.test(timeout) ? undefined : `task ${task} doesn't finish: ${timeout}` }
   const verdicts = await gradeDerived(manifest, files, task)
-  if (typeof verdicts === 'string') return `${verdicts}\n${advice}`
+  if (typeof verdicts === 'string') return { problem: `${verdicts}\n${advice}` }
   const [verdict] = verdicts
-  if (verdict === undefined) return `the lab has no checks for task ${task}`
-  if (verdict.status === 'passed') return `task ${task} passes despite the bug`
+  if (verdict === undefined) return { problem: `the lab has no checks for task ${task}` }
+  if (verdict.status === 'passed') return { problem: `task ${task} passes despite the bug` }
   const explanation = toExplanation(verdict.finding, { lab: id, task })
-  const message = formatExplanation(explanation)
-  if (says.test(message)) return undefined
+  if (says.test(formatExplanation(explanation))) return { problem: undefined, warning: checkPlace(verdict.finding) }
   const details = withOrigins(formatExplanation(explanation, commandLabels), files)
-  return `the failure message from ${task} doesn't match the "says" pattern: ${details}`
+  return { problem: `the failure message from ${task} doesn't match the "says" pattern: ${details}` }
+}
+
+/** Returns advice for the author if a failure gives students nothing to look at. */
+function checkPlace(finding: Finding): string | undefined {
+  if (hasPlace(finding)) return undefined
+  return (
+    `the failure of "${finding.property}" has no place in the run, so students get no diagram and no line.\n` +
+    'Write the property with each(), or add ...stalledAt(evidence, node, { message }) to its violation.'
+  )
 }
 
 export async function checkValidDesign(

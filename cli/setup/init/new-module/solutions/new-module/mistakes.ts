@@ -32,6 +32,7 @@ export const mistakes: readonly Mistake[] = [
     says: /to 0 of/,
   },
   { name: 'forwards-duplicates', changes: [[recordLatest, '']], task: 'once', says: /a duplicate of post/ },
+  { name: 'drops-first-posts', changes: [['?? 0', '?? 1']], task: 'once', says: /should get post/ },
   {
     name: 'trusts-every-message',
     changes: [['!relayMessages.has(message)', 'false']],

@@ -1,5 +1,14 @@
 import type { RunSpec } from '@peerlab/engine'
-import { each, inject, labContract, received, violation, type Draw, type Evidence } from '@peerlab/engine/judging'
+import {
+  each,
+  inject,
+  labContract,
+  received,
+  stalledAt,
+  violation,
+  type Draw,
+  type Evidence,
+} from '@peerlab/engine/judging'
 import { Relay, relayMessages } from '../../../solutions/new-module/relay.ts'
 
 const atRelay = { node: 0 }
@@ -16,7 +25,7 @@ function posts(evidence: Evidence) {
     const { author, number } = message
     const isNew = number > (latestByAuthor.get(author) ?? 0)
     if (isNew) latestByAuthor.set(author, number)
-    return [{ event, post: `${author}/${number}`, isNew, subscribers: [...subscribers] }]
+    return [{ event, message, post: `${author}/${number}`, isNew, subscribers: [...subscribers] }]
   })
 }
 
@@ -40,6 +49,25 @@ const forwardsToSubscribers = each(
       should: `The relay should forward post ${post} to every subscriber`,
       but: `it sent it to ${subscribers.length - skipped.length} of ${subscribers.length} subscribers`,
       packet: { to: skipped[0], message: 'post' },
+    })
+  },
+)
+
+/** For something that never happened, `stalledAt` says which node was waiting, and for what. */
+const reachesSubscribers = each(
+  'every subscriber gets each post',
+  posts,
+  ({ message, post, isNew, subscribers }, evidence) => {
+    const hasPost = (node: number): boolean =>
+      received(evidence, relayMessages.only('post'), { node }).some(
+        (copy) => copy.message.author === message.author && copy.message.number === message.number,
+      )
+    const waiting = subscribers.find((node) => !hasPost(node))
+    if (!isNew || waiting === undefined) return undefined
+    return violation('relay/reach', {
+      should: `Node ${waiting} should get post ${post}`,
+      but: 'it never did',
+      ...stalledAt(evidence, waiting, { message }),
     })
   },
 )
@@ -82,7 +110,7 @@ export const contract = labContract({
   fuzzer: (seed) => ({ spec: run(seed) }),
   tasks: (draw) => ({
     'pass-on': runs(draw, 'pass-on').map((spec) => ({ spec, properties: [forwardsToSubscribers] })),
-    once: runs(draw, 'once', 2).map((spec) => ({ spec, properties: [dropsDuplicates, forwardsToSubscribers] })),
+    once: runs(draw, 'once', 2).map((spec) => ({ spec, properties: [dropsDuplicates, reachesSubscribers] })),
     'bad-input': runs(draw, 'bad-input').map((spec) => ({
       spec: { ...spec, actions: malformed.map((message, i) => inject(1000 + i, 1, 0, message)) },
       properties: [reportsMalformed, forwardsToSubscribers],
