@@ -10,7 +10,7 @@ export const election: CourseModule = {
       verdict: 'wrong',
       instead: 'If every node applies the same rule to the same numbers, they all choose the same leader.',
       sources: ['chang-roberts-1979'],
-      slide: 'All sixteen follow one leader',
+      slide: 'election',
       says: 'Each node compares two numbers.',
     },
   ],
