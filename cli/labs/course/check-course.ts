@@ -9,7 +9,7 @@ import { readText } from '../../../shared/read-text.ts'
 import { Grader } from '../../grading/grader.ts'
 import { contractOf, mistakesOf, validDesignsOf } from '../../grading/lab/contract-of.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
-import { findManifest, readManifests, starterNames, type Manifest } from '../../grading/lab/manifest.ts'
+import { findManifest, maxPoints, readManifests, starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { blobId, saveStarters, starterText } from '../../grading/lab/starter.ts'
 import { locateError } from '../../shared/locate-error.ts'
 import { projectRoot } from '../../shared/project.ts'
@@ -143,7 +143,7 @@ const textChecks: readonly (readonly [check: string, validate: (manifest: Manife
 ]
 
 function checkManifest(manifest: Manifest): string | undefined {
-  const { id, scenario, files, exports, tasks, graded, minutes, module } = manifest
+  const { id, scenario, files, exports, minutes, module } = manifest
   if (!existsSync(join(foldersOf(id).source, 'manifest.json')))
     return `the manifest's id is ${id}, which doesn't match the directory name`
   if (files.length === 0 || exports.length === 0 || !(minutes > 0) || module === '')
@@ -160,11 +160,28 @@ function checkManifest(manifest: Manifest): string | undefined {
       `${changed} has changed. To record it as the new starter, run: npx peerlab module starter ${id}\n` +
       `To restore the starter, run: npx peerlab lab reset ${id}`
     )
-  const points = (tier: string): number =>
-    tasks.filter((task) => task.tier === tier).reduce((sum, task) => sum + task.points, 0)
-  if (graded && (points('core') !== 60 || points('stretch') !== 40)) {
-    return `the lab has ${points('core')} core and ${points('stretch')} stretch points, but a graded lab needs 60 and 40`
+  return checkPoints(manifest)
+}
+
+function checkPoints(manifest: Manifest): string | undefined {
+  const { id, tasks, graded, challengeOf } = manifest
+  for (const { id: task, tier, points } of tasks) {
+    if (tier !== 'core' && tier !== 'stretch')
+      return `task ${task} has "tier": ${JSON.stringify(tier)}. Use "core" or "stretch".`
+    // Fractions would put rounding errors in the scores, which are plain sums.
+    if (!Number.isInteger(points) || points < 0)
+      return `task ${task} has "points": ${JSON.stringify(points)}. Use a whole number, 0 or more.`
   }
+  const core = tasks.filter(({ tier }) => tier === 'core')
+  if (core.length === 0 && challengeOf === undefined && !isChallengeId(id))
+    return 'the lab has no core task, so its slide would list nothing to do. Give at least one task "tier": "core".'
+  if (!graded) return undefined
+  const total = maxPoints(manifest)
+  if (total !== 100)
+    return `the tasks' points add up to ${total} (${tasks.map(({ points }) => points).join(' + ')}). Make them add up to 100, or set "graded" to false.`
+  const corePoints = maxPoints({ tasks: core })
+  if (foldersOf(id).root === projectRoot && corePoints !== 60)
+    return `the lab has ${corePoints} core and ${total - corePoints} stretch points, but a built-in lab needs 60 and 40`
   return undefined
 }
 

@@ -84,12 +84,28 @@ async function problemOf(words: string, lab: Manifest): Promise<string> {
 
 describe('module check', () => {
   const worth = (points: number): Partial<Manifest> => ({ tasks: [{ ...free, points }, answer] })
+  const divided = (core: number, stretch: number): Partial<Manifest> => ({
+    graded: true,
+    tasks: [
+      { ...answer, points: core },
+      { ...free, points: stretch },
+    ],
+  })
 
   test.each<[check: string, changes: Partial<Manifest>, expected: string]>([
     ['valid', { graded: true }, 'none'],
     ['valid', worth(1), 'none'],
-    ['valid', { graded: true, ...worth(39) }, 'the lab has 60 core and 39 stretch points'],
-    ['valid', { graded: true, tasks: [free, answer, answer] }, 'the lab has 120 core and 40 stretch points'],
+    ['valid', { graded: true, tasks: [{ ...free, tier: 'core' }, answer] }, 'none'],
+    ['valid', divided(85, 15), 'none'],
+    ['valid', divided(100, 0), 'none'],
+    ['valid', divided(60, 39), 'add up to 99 (60 + 39)'],
+    ['valid', divided(61, 40), 'add up to 101 (61 + 40)'],
+    ['valid', divided(99.5, 0.5), 'task answer has "points": 99.5'],
+    ['valid', divided(101, -1), 'task free has "points": -1'],
+    ['valid', { tasks: [free] }, 'the lab has no core task'],
+    ['valid', { tasks: [free], challengeOf: hello.id }, 'none'],
+    ['valid', { tasks: [answer, { ...free, tier: 'bonus' as never }] }, 'task free has "tier": "bonus"'],
+    ['valid', { ...hello, ...divided(85, 15) }, '85 core and 15 stretch points, but a built-in lab needs 60 and 40'],
     ...[{ files: [] }, { exports: [] }, { minutes: 0 }, { module: '' }].map((empty): [string, object, string] => [
       'valid',
       empty,
