@@ -193,14 +193,11 @@ const isStarter = ({ id, starter }: Manifest, file: string): boolean =>
   blobId(readText(join(foldersOf(id).source, file))) === starter[file]
 
 async function checkTasks({ id, tasks }: Manifest): Promise<string | undefined> {
-  const manifestTasks = tasks.map((task) => task.id).join(', ')
-  const checkedTasks = (await contractOf(id))
-    .tasks(publicDraw)
-    .map((task) => task.id)
-    .join(', ')
-  return manifestTasks === checkedTasks
+  const listed = tasks.map((task) => task.id)
+  const checked = (await contractOf(id)).tasks(publicDraw).map((task) => task.id)
+  return listed.toSorted().join() === checked.toSorted().join()
     ? undefined
-    : `the manifest lists ${manifestTasks}, but the checks define ${checkedTasks}`
+    : `the manifest lists ${listed.join(', ')}, but the checks define ${checked.join(', ')}`
 }
 
 function checkReadme(manifest: Manifest): string | undefined {

@@ -6,7 +6,9 @@ import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { readLabText } from '../read-lab-text.ts'
 
-/** Reports a task without enough hints, or hints that no student would see. */
+const minHintLength = 20
+
+/** Reports a task without enough hints, a hint that's too short, or hints that no student would see. */
 export function checkHints(manifest: Manifest): string | undefined {
   const { id, tasks } = manifest
   const ids = tasks.map((task) => task.id)
@@ -19,11 +21,13 @@ export function checkHints(manifest: Manifest): string | undefined {
     if (path === taskFile && tasks.some(({ hints }) => hints?.length))
       return `students see only the hints in ${taskFile}, so move the manifest's "hints" there`
   }
-  const invalid = readLabText(manifest).tasks.find(
-    ({ hints }) => hints.length < 2 || hints.some(({ text }) => text.length < 20),
-  )
-  return (
-    invalid &&
-    `task ${invalid.id} needs at least two hints of 20 or more characters each (found ${invalid.hints.length})`
-  )
+  for (const { id: task, hints } of readLabText(manifest).tasks) {
+    if (hints.length < 2) return `task ${task} needs at least two hints, but has ${hints.length}`
+    for (const [index, { text, isAnswer }] of hints.entries()) {
+      const name = isAnswer ? 'the answer' : `hint ${index + 1}`
+      if (text.length < minHintLength)
+        return `${name} of task ${task} is too short: "${text}". Write at least ${minHintLength} characters.`
+    }
+  }
+  return undefined
 }

@@ -50,8 +50,8 @@ async function checkVersion(
   if (timeout !== undefined) return `doesn't finish: ${timeout}`
   const verdicts = await gradeDerived(upToNext, files)
   if (typeof verdicts === 'string') return `doesn't load: ${verdicts}`
-  const failed = verdicts.find((verdict) => verdict.status !== 'passed')
-  if (failed?.task === next) return undefined
-  if (failed === undefined) return `already passes ${next}`
+  const failures = verdicts.filter((verdict) => verdict.status !== 'passed')
+  const failed = failures.find(({ task }) => task !== next)
+  if (failed === undefined) return next === undefined || failures.length > 0 ? undefined : `already passes ${next}`
   return `fails ${failed.task}:\n${formatExplanation(toExplanation(failed.finding, { lab: manifest.id }), commandLabels)}`
 }

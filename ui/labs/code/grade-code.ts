@@ -81,8 +81,8 @@ class GradingSession {
         return { kind: 'done' }
       }
       case 'judge': {
-        const selected = contract.tasks(publicDraw).filter(({ id }) => tasks?.includes(id) ?? true)
-        await this.#judgeAll(selected)
+        const all = contract.tasks(publicDraw)
+        await this.#judgeAll(tasks?.flatMap((task) => all.filter(({ id }) => id === task)) ?? all)
         return { kind: 'done' }
       }
     }

@@ -38,7 +38,7 @@ export type WorkerRequest =
 export interface GradingRequest {
   readonly kind: 'judge' | 'search' | WorkerAnswer['kind']
   readonly code: LabCode
-  /** The IDs of the tasks to check. Defaults to all of them. */
+  /** The IDs of the tasks to check, in order. Defaults to all of them. */
   readonly tasks?: readonly string[] | undefined
   /** The search's seed. Default: 1. */
   readonly seed?: number

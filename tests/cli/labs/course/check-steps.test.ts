@@ -4,6 +4,7 @@ import { findManifest, readManifests } from '../../../../cli/grading/lab/manifes
 import { checkSteps, checkTaskTexts } from '../../../../cli/labs/course/check-steps.ts'
 import { readLabText } from '../../../../cli/labs/read-lab-text.ts'
 import { answerVersions, checkAnswers } from '../../../../cli/labs/course/answer-versions.ts'
+import { starterFiles } from '../../../../cli/labs/starter/marked-solution.ts'
 
 const multiaddr = findManifest('06a-multiaddr')
 const twoTasks = { ...multiaddr, tasks: multiaddr.tasks.slice(0, 2) }
@@ -18,6 +19,12 @@ test.each([
   ['a task passes without its code', [varint, new Map(varint)], 'already passes varint'],
 ])('reports that %s', async (_, versions, problem) => {
   expect(await checkSteps(twoTasks, versions, new Grader())).toContain(problem)
+})
+
+test('reports a failing step even if the checks list the next task first', async () => {
+  const reversed = { ...twoTasks, tasks: twoTasks.tasks.toReversed() }
+  const starter = starterFiles(multiaddr)
+  expect(await checkSteps(reversed, [starter], new Grader())).toContain('up to task varint fails varint')
 })
 
 test('reports answers that stop short of the solution', () => {

@@ -32,6 +32,12 @@ test("a task's start is reported before its verdict, whose diagram points at the
   ])
 })
 
+test("tasks are checked in the requested order, which may differ from the checks'", async () => {
+  const tasks = () => ['a', 'b'].map((id) => ({ id, check: async () => ({}) }))
+  const messages = await collectMessages(solved, { tasks: ['b', 'a'] }, { tasks })
+  expect(messages.filter(({ kind }) => kind === 'begin')).toMatchObject([{ task: 'b' }, { task: 'a' }])
+})
+
 test('a file that throws on load is reported with the line, and no task is checked', async () => {
   expect(await collectMessages('function f() {\n  throw new RangeError("no")\n}\nf()')).toEqual([
     { kind: 'unloadable', message: 'Your file threw an error while loading: RangeError: no, at hello.ts:2' },
