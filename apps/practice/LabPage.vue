@@ -70,7 +70,7 @@ const details = computed(() => {
 })
 const isLastStep = computed(() => step.value === lab.tasks.length)
 const search = useSearch(lab, isLastStep, labWork)
-const isSearchOpen = search.isOpen
+const { isOpen: isSearchOpen, extras } = search
 const isResults = computed(() => isLastStep.value && !isSearchOpen.value)
 const hasEditor = computed(() => task.value !== undefined || isSearchOpen.value)
 const typingPauseMs = 1000
@@ -260,9 +260,9 @@ defineExpose({ flush: labWork.flush })
         v-if="isResults"
         class="whole"
         :class="{ 'is-covered': isDrawerWide }"
-        v-bind="{ lab, labWork, checks, picture, drawer }"
+        v-bind="{ lab, labWork, checks, picture, drawer, hasQuiz: extras?.hasQuiz }"
       >
-        <SearchCard v-if="search.isAvailable.value" :search><SearchButton :search /></SearchCard>
+        <SearchCard v-if="extras?.hasSearch" :search><SearchButton :search /></SearchCard>
       </ResultsStep>
       <div v-show="step === intro || (hasEditor && shows('code'))" class="left">
         <LabIntro v-if="step === intro" :lab="lab" :next="nextTask(lab, work.passed)"

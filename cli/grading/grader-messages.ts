@@ -84,6 +84,7 @@ export interface ProgressMessage {
 export interface ReferenceResult {
   readonly measured: readonly Measurement[]
   readonly hasFuzzer: boolean
+  readonly hasQuiz: boolean
   /** Only incident labs have one. */
   readonly postmortem?: Postmortem
 }

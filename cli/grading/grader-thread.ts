@@ -29,7 +29,7 @@ import {
 } from '@peerlab/engine/judging'
 import { writeQuestions } from '../../course/labs/exam/write-questions.ts'
 import { settlePredictions } from '../../course/labs/guesses.ts'
-import { writeQuiz } from '../../course/labs/quiz.ts'
+import { hasQuiz, writeQuiz } from '../../course/labs/quiz.ts'
 import { sendConsoleToStderr } from '../shared/console-to-stderr.ts'
 import type {
   GraderRequest,
@@ -205,7 +205,8 @@ async function measure(request: Extract<GraderRequest, { readonly kind: 'measure
     if (verdict.status === 'passed') measured.push(...verdict.measured)
   }
   const postmortem = contract.postmortem?.()
-  return { measured, hasFuzzer: contract.fuzzer !== undefined, ...(postmortem && { postmortem }) }
+  const hasFuzzer = contract.fuzzer !== undefined
+  return { measured, hasFuzzer, hasQuiz: hasQuiz(contract), ...(postmortem && { postmortem }) }
 }
 
 /** Returns the reference solution's exports, or undefined if it isn't installed. */

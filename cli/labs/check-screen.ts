@@ -48,7 +48,6 @@ export function screenOf(checker: LabChecker, out: Output): Screen {
   const tasks =
     report?.tasks.map((task) => translateFailure(task, manifest, language)) ??
     manifest.tasks.map((task) => (passed.includes(task.id) ? { ...task, status: 'passed' as const } : undefined))
-  const { measured = [], hasFuzzer, postmortem } = reference ?? {}
   return {
     manifest,
     language,
@@ -59,7 +58,7 @@ export function screenOf(checker: LabChecker, out: Output): Screen {
     labs: labsInWorkspace(readManifests()).map((lab) => [lab, progress.of(lab.id)] as const),
     printed: (report?.output ?? '').trimEnd(),
     hints: progress.of(manifest.id).hints[currentTask({ tasks })?.id ?? ''] ?? 0,
-    finished: report ? finishedLines(manifest, report.measured ?? [], measured, out, hasFuzzer, postmortem) : [],
+    finished: report ? finishedLines(manifest, report.measured ?? [], reference ?? {}, out) : [],
   }
 }
 

@@ -29,6 +29,7 @@ const { lab, labWork, checks } = defineProps<{
   checks: TaskCheck
   picture: Picture
   drawer: Drawer
+  hasQuiz?: boolean | undefined
 }>()
 
 const { work, code, digest, results, outdated, compileProblem } = labWork
@@ -109,7 +110,7 @@ const hasOpenPrediction = computed(() =>
       <slot />
       <NextSteps :lab="lab" />
       <p class="links">
-        <button v-if="lab.graded && !postmortem" type="button" class="text-link" @click="drawer.open('questions')">
+        <button v-if="hasQuiz" type="button" class="text-link" @click="drawer.open('questions')">
           {{ strings.results.questions }}
         </button>
         <a v-if="openTask >= 0" class="text-link" :href="linkTo(lab, openTask)">{{ strings.results.stretch }}</a>

@@ -27,8 +27,8 @@ export function useSearch(
   const isOutdated = computed(() => status.value !== undefined && searchedSource.value !== source.value)
   let controller = new AbortController()
 
-  // Only the worker has the lab's checks, so we have to ask it whether they include a search.
-  const { answer } = useWorkerAnswer('has-search', () =>
+  // Only the worker has the lab's checks, so we have to ask it whether they include a search or a quiz.
+  const { answer: extras } = useWorkerAnswer('extras', () =>
     isLastStep.value && status.value === undefined && code.value ? { code: code.value } : undefined,
   )
 
@@ -93,6 +93,5 @@ export function useSearch(
     const source = status.value?.kind === 'failed' ? status.value.failure.test : undefined
     return source === undefined ? undefined : { source, file: `labs/${lab.id}/${testFileOf(lab)}` }
   })
-  const isAvailable = computed(() => answer.value?.hasSearch === true)
-  return { status, failure, test, isAvailable, isOpen, isOutdated, start, stop }
+  return { status, failure, test, extras, isOpen, isOutdated, start, stop }
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import wrapAnsi from 'wrap-ansi'
 import type { Postmortem } from '@peerlab/engine'
 import type { Measurement } from '@peerlab/engine/judging'
+import type { ReferenceResult } from '../../grading/grader-messages.ts'
 import { labPredictions } from '../../grading/lab/lab-data.ts'
 import { adaptCommands, type Output } from '../../shared/output.ts'
 import { readText } from '../../../shared/read-text.ts'
@@ -16,10 +17,8 @@ import { challengeFor } from '../../grading/challenge.ts'
 export function finishedLines(
   manifest: Manifest,
   metrics: readonly Measurement[],
-  reference: readonly Measurement[],
+  { measured = [], hasFuzzer, hasQuiz, postmortem }: Partial<ReferenceResult>,
   out: Output,
-  hasFuzzer = false,
-  postmortem?: Postmortem,
 ): string[] {
   const { id, scenario, graded, choosesRuns, challengeOf } = manifest
   const challenge = graded ? challengeFor(id) : undefined
@@ -33,11 +32,9 @@ export function finishedLines(
             `  npx peerlab run ${scenario} --seed 1 --lab ${id}`,
           ])),
     '',
-    ...comparedMetrics(manifest, metrics, reference).map(describeMetric),
+    ...comparedMetrics(manifest, metrics, measured).map(describeMetric),
     ...(labPredictions(id).length > 0 ? [`  check your predictions           npx peerlab lab predict ${id}`] : []),
-    ...(graded && postmortem === undefined
-      ? [`  answer questions about your run  npx peerlab lab questions ${id}`]
-      : []),
+    ...(hasQuiz ? [`  answer questions about your run  npx peerlab lab questions ${id}`] : []),
     ...(challenge ? [`  take the challenge (ungraded)    npx peerlab lab watch ${challenge.id}`] : []),
     // A class's repository has no solutions.
     ...(existsSync(foldersOf(id).solution)

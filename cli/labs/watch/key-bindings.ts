@@ -91,7 +91,7 @@ export function resultKeys(view: WatchView): KeyBinding[] {
   if (reference?.postmortem || manifest.assignsSeed) {
     const event = reference?.postmortem ? showPage('postmortem') : labCommand('postmortem', id)
     keys.push({ key: hasPredictions ? 'w' : 'p', label: 'Read what really happened', event })
-  } else if (manifest.graded) {
+  } else if (reference?.hasQuiz) {
     keys.push({ key: 'a', label: 'Answer questions about your run', event: labCommand('questions', id) })
   }
   const challenge = challengeFor(id)

@@ -206,7 +206,7 @@ function toCommand(name: string): fc.AsyncCommand<Model, undefined> {
       await steps[name]!.run(model)
       scoreOnResults(model)
       await pass(200)
-      for (const worker of running('has-search')) await worker.say({ kind: 'has-search', hasSearch: true })
+      for (const worker of running('extras')) await worker.say({ kind: 'extras', hasSearch: true, hasQuiz: true })
       await expectPage(model)
     },
     toString: () => name,

@@ -273,10 +273,12 @@ describe('measuring the reference solution', () => {
     }
     const checks = { a: returns, b: returns, fails: async () => ({ finding: finding(1), measured: measured(0) }) }
     expect(await measure(contractOf(checks), ['a', 'fails'], { f: () => 5 })).toEqual({
-      ...{ kind: 'reference', reference: { measured: measured(5), hasFuzzer: false } },
+      ...{ kind: 'reference', reference: { measured: measured(5), hasFuzzer: false, hasQuiz: false } },
     })
-    expect(await measure(contractOf(checks, { fuzzer: async () => ({}) }), [])).toMatchObject({
-      reference: { measured: [], hasFuzzer: true },
+    expect(
+      await measure(contractOf(checks, { fuzzer: async () => ({}), questions: async () => [] }), []),
+    ).toMatchObject({
+      reference: { measured: [], hasFuzzer: true, hasQuiz: true },
     })
   })
 

@@ -58,7 +58,7 @@ test('never wraps a link, so that it can be copied', () => {
 test('shows the post-mortem instead of the quiz once an incident lab is complete', () => {
   const lab = { ...manifest, id: 'incident' }
   const postmortem = { title: 'An outage', paragraphs: [], sources: [] }
-  const lines = finishedLines(lab, [], [], output(80), false, postmortem)
+  const lines = finishedLines(lab, [], { postmortem }, output(80))
   expect(lines.filter(Boolean)).toEqual(['All tasks pass.', 'What really happened: An outage'])
 })
 
@@ -125,17 +125,26 @@ test('after a lab is completed, suggests only the follow-up activities that the 
   const { out } = terminal()
   const metrics = [{ name: 'Time', value: 1, limit: 4 }]
   expect(
-    finishedLines({ ...manifest, graded: false, choosesRuns: true }, metrics, [{ ...metrics[0]!, name: 'Other' }], out),
+    finishedLines(
+      { ...manifest, graded: false, choosesRuns: true },
+      metrics,
+      { measured: [{ ...metrics[0]!, name: 'Other' }] },
+      out,
+    ),
   ).toEqual([
     ...['All tasks pass.', '', '  Time: yours 1.00, limit 4.00 (75% under the limit)'],
     expect.stringContaining('lab predict 03-gossip'),
     expect.stringContaining('lab solution 03-gossip --beside'),
   ])
-  expect(finishedLines(manifest, [], [], out)[1]).toBe('  npx peerlab run gossip --seed 1 --lab 03-gossip')
+  expect(finishedLines(manifest, [], {}, out)[1]).toBe('  npx peerlab run gossip --seed 1 --lab 03-gossip')
+})
+
+test.each([true, false])('offers questions only if the graded lab has some (%s)', (hasQuiz) => {
+  expect(finishedLines(manifest, [], { hasQuiz }, terminal().out).join().includes('lab questions')).toBe(hasQuiz)
 })
 
 const metricLines = (own, reference) =>
-  finishedLines(manifest, own, reference, terminal().out).filter((line) => line.includes(': yours '))
+  finishedLines(manifest, own, { measured: reference }, terminal().out).filter((line) => line.includes(': yours '))
 
 test("compares a metric with the reference's value for the same limit if two tasks use its name", () => {
   const messages = (value, limit) => ({ name: 'Messages', value, limit })

@@ -29,7 +29,9 @@ export function fakeGrader(
   const measured = [{ name: 'Packets', value: 3, limit: 5 }]
   return {
     grade,
-    reference: vi.spyOn(Grader.prototype, 'reference').mockResolvedValue({ measured, hasFuzzer: true }),
+    reference: vi
+      .spyOn(Grader.prototype, 'reference')
+      .mockImplementation(async ({ graded }) => ({ measured, hasFuzzer: true, hasQuiz: graded })),
     hasFuzzer: vi.spyOn(Grader.prototype, 'hasFuzzer').mockResolvedValue(true),
     warmUp: vi.spyOn(Grader.prototype, 'warmUp').mockResolvedValue(),
     close: vi.spyOn(Grader.prototype, 'close').mockResolvedValue(),

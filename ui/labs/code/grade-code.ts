@@ -13,7 +13,7 @@ import {
 import { EndlessLoop, formatErrorLocation } from '../../../compiler/runtime/endless-loop.ts'
 import { TaskUsage } from '../../../compiler/runtime/task-usage.ts'
 import { settlePredictions } from '../../../course/labs/guesses.ts'
-import { writeQuiz } from '../../../course/labs/quiz.ts'
+import { hasQuiz, writeQuiz } from '../../../course/labs/quiz.ts'
 import { previewDesign } from '../../../labs/15-design/contract/grade-design.ts'
 import { strings } from '../strings.ts'
 import { labPredictions } from './lab-predictions.ts'
@@ -66,8 +66,8 @@ class GradingSession {
         ),
       }
     switch (kind) {
-      case 'has-search':
-        return { kind, hasSearch: contract.fuzzer !== undefined }
+      case 'extras':
+        return { kind, hasSearch: contract.fuzzer !== undefined, hasQuiz: hasQuiz(contract) }
       case 'questions':
         return { kind, questions: await writeQuiz(contract, subject, seedOf(this.#code)) }
       case 'predictions':

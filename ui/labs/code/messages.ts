@@ -67,7 +67,8 @@ export type WorkerAnswer =
   /** `questions` is undefined if the lab has no quiz. */
   | { readonly kind: 'questions'; readonly questions: readonly QuizQuestion[] | undefined }
   | { readonly kind: 'predictions'; readonly outcomes: PredictionValues }
-  | { readonly kind: 'has-search'; readonly hasSearch: boolean }
+  /** What the lab offers besides its tasks. */
+  | { readonly kind: 'extras'; readonly hasSearch: boolean; readonly hasQuiz: boolean }
   /** The metrics of the design for the request's first task. */
   | { readonly kind: 'design'; readonly measured: readonly Measurement[]; readonly problem?: string }
 

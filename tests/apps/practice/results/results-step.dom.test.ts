@@ -25,7 +25,7 @@ const pictureOf = (number: number) => ({
 
 async function open(
   passed: string[],
-  { lab = labs[2], predictions = [], failure = ref(), outdated = undefined, code = '' } = {},
+  { lab = labs[2], predictions = [], failure = ref(), outdated = undefined, code = '', hasQuiz = false } = {},
 ) {
   const picture = pictureOf(8)
   const builtIn = pictureOf(2)
@@ -56,6 +56,7 @@ async function open(
     checks: { failure, isCompiling: ref(false), isRunning: ref(false), isOutdated: ref(outdated !== undefined) },
     picture,
     drawer: {},
+    hasQuiz,
   }
   return {
     picture,
@@ -115,9 +116,9 @@ test("makes the wire lab's live run the next step", async () => {
   )
 })
 
-test.each([true, false])('offers questions only in a graded lab (graded: %s)', async (graded) => {
-  const { page } = await open(['send', 'relay'], { lab: { ...labs[2], graded } })
-  expect(page.text().includes(strings.results.questions)).toBe(graded)
+test.each([true, false])('offers questions only if the graded lab has some (%s)', async (hasQuiz) => {
+  const { page } = await open(['send', 'relay'], { lab: { ...labs[2], graded: true }, hasQuiz })
+  expect(page.text().includes(strings.results.questions)).toBe(hasQuiz)
 })
 
 const changed = { tasks: ['relay', 'tune'], reason: 'changed' }

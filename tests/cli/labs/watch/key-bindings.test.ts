@@ -18,3 +18,9 @@ test('p opens the postmortem of a lab without predictions', () => {
   const event = eventForKey('p', finishedLab('16a-late-blocks'))
   expect(event).toEqual({ type: 'run-command', args: ['lab', 'postmortem', '16a-late-blocks'] })
 })
+
+test.each([true, false])('a opens the questions only if the graded lab has some (%s)', (hasQuiz) => {
+  const { view } = finishedLab('announce')
+  const frame = { view: { ...view, manifest: { ...view.manifest, assignsSeed: false }, reference: { hasQuiz } } }
+  expect(eventForKey('a', frame) !== undefined).toBe(hasQuiz)
+})

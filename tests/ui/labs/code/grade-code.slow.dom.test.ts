@@ -38,6 +38,13 @@ test("tasks are checked in the requested order, which may differ from the checks
   expect(messages.filter(({ kind }) => kind === 'begin')).toMatchObject([{ task: 'b' }, { task: 'a' }])
 })
 
+test.each([
+  [hello, false],
+  [gossip, true],
+])('the page learns whether the lab has a quiz (%#)', async (contract, hasQuiz) => {
+  expect(await collectMessages(solved, { kind: 'extras' }, contract)).toMatchObject([{ hasQuiz }])
+})
+
 test('a file that throws on load is reported with the line, and no task is checked', async () => {
   expect(await collectMessages('function f() {\n  throw new RangeError("no")\n}\nf()')).toEqual([
     { kind: 'unloadable', message: 'Your file threw an error while loading: RangeError: no, at hello.ts:2' },
