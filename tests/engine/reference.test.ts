@@ -2,10 +2,15 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { checkParameters } from '@peerlab/engine'
+import { gather, LocalSubject, reported } from '@peerlab/engine/judging'
 import { describe, expect, test } from 'vitest'
+import * as topologies from '../../engine/core/topologies.ts'
 import { namesIn } from '../../shared/list-files.ts'
+import { spam } from './examples/heartbeat-attack.ts'
+import { suspectsNoHonestPeer } from './examples/heartbeat-check.ts'
 import { crashOfNode3 } from './examples/heartbeat-run.ts'
 import { heartbeat } from './examples/heartbeat-scenario.ts'
+import { Heartbeat } from './examples/heartbeat.ts'
 
 const examples = path.join(import.meta.dirname, 'examples')
 const reference = readFileSync(path.join(import.meta.dirname, '..', '..', 'engine', 'reference.md'), 'utf8')
@@ -21,6 +26,30 @@ describe('engine reference', () => {
     const { noticed, fingerprint } = crashOfNode3(7)
     const documented = /```text\n([^]*?)```/.exec(reference)?.[1]?.trim().split('\n')
     expect([...noticed, fingerprint]).toEqual(documented)
+  })
+
+  test('the table of topologies lists them all', () => {
+    expect(Object.keys(topologies).filter((name) => !reference.includes(`| \`${name}(size`))).toEqual([])
+  })
+})
+
+describe("the reference's malicious peer", () => {
+  const runWith = (Student: typeof Heartbeat) =>
+    gather({ scenario: spam, seed: 7 }, new LocalSubject({ Student }), 'Student')
+
+  test('sends junk to its four neighbors at the scheduled time', () => {
+    expect(reported(runWith(Heartbeat), 'malformed').map(({ time }) => Math.floor(time / 1000))).toEqual([2, 2, 2, 2])
+  })
+
+  test('the check accepts code that suspects only the malicious peer', () => {
+    expect(suspectsNoHonestPeer.check(runWith(Heartbeat))).toBeUndefined()
+  })
+
+  test('the check rejects code that ignores heartbeats', () => {
+    class Deaf extends Heartbeat {
+      override onMessage(): void {}
+    }
+    expect(suspectsNoHonestPeer.check(runWith(Deaf))?.rule).toBe('never-report/silent')
   })
 })
 
