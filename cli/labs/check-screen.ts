@@ -1,6 +1,7 @@
 import { plainText } from '../../course/labs/code-spans.ts'
 import wrapAnsi from 'wrap-ansi'
 import type { TaskReport } from '../grading/report.ts'
+import { formatCount } from '../shared/format.ts'
 import { adaptCommands, type Output } from '../shared/output.ts'
 import { isExtra, readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { mainFileOf, type Language } from '../grading/languages/language.ts'
@@ -106,7 +107,7 @@ function taskLine(
   // Only the current task is shown as failing, so that the student can focus on one problem.
   const isOpen = task?.status !== 'passed' && (task === undefined || task !== current)
   const symbol = statusSymbol(isOpen ? { status: 'missing' } : task!, out, plain).replace('missing:', 'later:')
-  const pointsLabel = manifest.graded ? out.dim(`  ${points} points`) : ''
+  const pointsLabel = manifest.graded ? out.dim(`  ${formatCount(points, 'points')}`) : ''
   return `${symbol} ${task !== undefined && task === current ? out.bold(title) : title}${pointsLabel}`
 }
 

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { compiledStarter, languageNames, languagesOf, mainFileOf } from '../../grading/languages/index.ts'
 import { translateReadme } from '../../labs/languages/translate.ts'
+import { formatCount } from '../../shared/format.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { graderFiles, starterFiles, textFile, type GraderLab, type PackageFiles } from './package-files.ts'
 import { toolchainsFile } from './toolchains-script.ts'
@@ -55,7 +56,9 @@ const aceModes = { ts: 'typescript', rust: 'rust', go: 'golang' } as const
 
 function questionHtml(lab: GraderLab): string {
   const { title, files, tasks, compilers = [] } = lab
-  const items = tasks.map(({ title: task, points }) => `    <li>${escapeMarkup(task)} (${points} points)</li>`)
+  const items = tasks.map(
+    ({ title: task, points }) => `    <li>${escapeMarkup(task)} (${formatCount(points, 'points')})</li>`,
+  )
   const editor = (file: string, language: keyof typeof aceModes): string =>
     `<pl-file-editor file-name="${file}" ace-mode="ace/mode/${aceModes[language]}" source-file-name="${file}" directory="initial"></pl-file-editor>`
   const editors = [

@@ -1,5 +1,5 @@
 /** Everything that doesn't fit on the main screen of `lab watch`. */
-import { formatExplanation } from '@peerlab/engine/judging'
+import { formatExplanation, plural } from '@peerlab/engine/judging'
 import { printable } from '../../grading/printable.ts'
 import type { Output } from '../../shared/output.ts'
 import { explanationLines, figureLines, handlerStateLines, placeLines, sentenceLines } from './failure-text.ts'
@@ -21,7 +21,11 @@ export function moreBlocks(view: WatchView, hints: number, out: Output, opensWit
   const quoted = (body: string): string[] => (body === '' ? [] : wrap(printable(body), out.columns, '  '))
   const taskList = manifest.tasks.flatMap(({ id, title, points, tier }, i) => {
     const mark = passed.includes(id) ? out.blue('✓') : i === current ? out.orange('✗') : out.dim('·')
-    return wrap(title + (manifest.graded ? out.dim(`  ${points} ${tier} points`) : ''), out.columns, `${mark} `)
+    return wrap(
+      title + (manifest.graded ? out.dim(`  ${plural(points, `${tier} point`)}`) : ''),
+      out.columns,
+      `${mark} `,
+    )
   })
   const requirement = taskText?.requirement ? `\n\nTo pass: ${taskText.requirement}` : ''
   const seenHints = (taskText?.hints ?? []).slice(0, hints)

@@ -2,6 +2,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import type { FailureDiagram } from '@peerlab/engine/judging'
 import { describeOutdated } from '../../../course/labs/passes.ts'
+import { formatCount } from '../../shared/format.ts'
 import type { Output } from '../../shared/output.ts'
 import { liveRunLines, passesCore } from '../next-step.ts'
 import { explanationLines, figureLines, handlerStateLines, placeLines, sentenceLines } from './failure-text.ts'
@@ -128,7 +129,7 @@ export function headerLine(view: WatchView, out: Output): string {
   const positions = current < 0 ? [done] : labels.map((label) => `${label} ${current + 1} of ${tasks.length}`)
   // The first failure appears early, while the other tasks still show their previous results.
   const status = isChecking && failure ? 'checking …' : outdated && describeOutdated(outdated.reason)
-  const score = status ? `, ${status}` : graded ? `, ${points} points` : ''
+  const score = status ? `, ${status}` : graded ? `, ${formatCount(points, 'points')}` : ''
   const left = out.bold(id) + marks.join('')
   const room = Math.min(out.columns, 100) - 1 - stripVTControlCharacters(left).length
   const right = positions.map((position) => `  ${position}${score}`).find(({ length }) => length <= room)
