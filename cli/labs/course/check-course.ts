@@ -168,9 +168,9 @@ function checkPoints(manifest: Manifest): string | undefined {
   for (const { id: task, tier, points } of tasks) {
     if (tier !== 'core' && tier !== 'stretch')
       return `task ${task} has "tier": ${JSON.stringify(tier)}. Use "core" or "stretch".`
-    // Fractions would put rounding errors in the scores, which are plain sums.
-    if (!Number.isInteger(points) || points < 0)
-      return `task ${task} has "points": ${JSON.stringify(points)}. Use a whole number, 0 or more.`
+    // Other fractions would put rounding errors in the scores, which are plain sums.
+    if (typeof points !== 'number' || !Number.isInteger(4 * points) || points < 0)
+      return `task ${task} has "points": ${JSON.stringify(points)}. Use a multiple of 0.25, such as 30 or 12.5.`
   }
   const core = tasks.filter(({ tier }) => tier === 'core')
   if (core.length === 0 && challengeOf === undefined && !isChallengeId(id))

@@ -22,7 +22,7 @@ test('the solution earns full points, "lab reset" restores the starter, and "mod
   expect((await peerlab('grade', 'two-hops')).stdout).toContain('100 of 100 points')
   await peerlab('lab', 'reset', 'two-hops')
   expect(readFileSync(file, 'utf8')).toBe(starter)
-  expect((await peerlab('module', 'check', 'two-hops')).stdout).toContain('18 passed, 0 failed')
+  expect((await peerlab('module', 'check', 'two-hops')).stdout).toContain('19 passed, 0 failed')
 })
 
 test('"lab solution --beside" leaves out the markers', async () => {
