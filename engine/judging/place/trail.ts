@@ -53,6 +53,7 @@ export class Trail {
   readonly #evidence: Evidence
   readonly #wait: Wait
   readonly #events: readonly TracedEvent[]
+  readonly #packetsByCause: ReadonlyMap<number, readonly SentPacket[]>
   readonly #eventsByCause: ReadonlyMap<number, readonly TracedEvent[]>
 
   constructor(evidence: Evidence, wait: Wait) {
@@ -60,9 +61,11 @@ export class Trail {
     this.#wait = wait
     this.#events = [...evidence.trace.events()].filter(({ time }) => time >= wait.since)
     this.#eventsByCause = groupBy(this.#events, ({ cause }) => cause)
-    this.packets = evidence.sent
-      .filter(({ time, cause, message }) => time >= wait.since && cause > 0 && isAbout(message, wait.item))
-      .filter((packet) => !this.#isOpposite(packet))
+    const packets = evidence.sent.filter(
+      ({ time, cause, message }) => time >= wait.since && cause > 0 && isAbout(message, wait.item),
+    )
+    this.#packetsByCause = groupBy(packets, ({ cause }) => cause)
+    this.packets = packets.filter((packet) => !this.#isOpposite(packet))
   }
 
   /** Returns undefined if no node ever had the item. */
@@ -215,8 +218,8 @@ export class Trail {
     )
   }
 
-  #outputsOf(event: number): SentPacket[] {
-    return this.#evidence.sentBy(event).filter(({ message }) => isAbout(message, this.#wait.item))
+  #outputsOf(event: number): readonly SentPacket[] {
+    return this.#packetsByCause.get(event) ?? []
   }
 
   #senderOf({ cause }: SentPacket): TracedEvent {

@@ -66,3 +66,13 @@ test.each(['run two-hops --seed 7', 'grade two-hops'])(
     expect(stderr).toContain('loading')
   },
 )
+
+test('"module check" names the known-wrong solution whose failure has no place in the run', async () => {
+  const contract = inFolder('labs/two-hops/contract/index.ts')
+  const withPlace = readFileSync(contract, 'utf8')
+  const placeless = `{ title: 'posts arrive', check: (run) => reachesSubscribers.check(run) && { expected: 'should get post', happened: 'no' } }`
+  writeFileSync(contract, withPlace.replace('[dropsDuplicates, reachesSubscribers]', `[dropsDuplicates, ${placeless}]`))
+  const { stdout } = await inNewProcess(['module', 'check', 'two-hops'], { env: { PEERLAB_WORKSPACE: folder } })
+  expect(stdout).toContain('drops-first-posts is caught\n    the failure of "posts arrive" has no place in the run')
+  expect(stdout).toContain('18 passed, 0 failed, 1 warning')
+})
