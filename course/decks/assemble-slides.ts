@@ -3,13 +3,20 @@
  * and the CLI uses it to compute timetables and to resume sessions.
  */
 import { fullAliases, fullId, idList, uniqueIds, type DeckSlide, type Frontmatter } from './slide-ids.ts'
-import type { OwnSlide, SlideChanges, SlideOverrides, Step, Workshop } from './workshops.ts'
+import {
+  idInRound,
+  type OwnSlide,
+  type SlideChanges,
+  type SlideOverrides,
+  type Step,
+  type Workshop,
+} from './workshops.ts'
 
 /** The planned duration of a slide that doesn't state one. */
 export const defaultMinutes = 1
 
 export interface ShownSlide extends Pick<SlideOverrides, 'titleHtml' | 'subtitleHtml' | 'isCaptioned'> {
-  /** Unique within the presentation, and unaffected by adding or skipping other slides. For example, `03-gossip/fanout`. */
+  /** Unique, and unaffected by adding or skipping other slides: `03-gossip/fanout`, or `03-gossip/fanout-2` for a repeat. */
   readonly id: string
   /** The ids of former slides that this one replaces, in the same form. */
   readonly aliases: readonly string[]
@@ -25,6 +32,8 @@ export interface ShownSlide extends Pick<SlideOverrides, 'titleHtml' | 'subtitle
   readonly source: DeckSlide
   /** The index of the slide's step in the agenda. Undefined for the opening and closing slides. */
   readonly step?: number | undefined
+  /** The round of that step. */
+  readonly round?: number | undefined
   /** True for the module slide that was moved up to open the presentation. */
   readonly isHook?: boolean
   readonly own?: OwnSlide
@@ -49,7 +58,12 @@ function assembleWorkshop(course: readonly DeckSlide[], { title, agenda, overrid
     if ('module' in step)
       return step.slideIds
         .flatMap((id) => course.find((slide) => slide.module === step.module && slide.id === id) ?? [])
-        .map((slide) => ({ ...asWritten(slide), ...step.overrides?.[slide.id], changes: step.changes?.[slide.id] }))
+        .map((slide) => ({
+          ...asWritten(slide),
+          ...step.overrides?.[slide.id],
+          changes: step.changes?.[slide.id],
+          round: step.round,
+        }))
     if ('slides' in step)
       return step.slides.map((own) => ({
         ...courseSlide('own'),
@@ -74,8 +88,19 @@ function assembleWorkshop(course: readonly DeckSlide[], { title, agenda, overrid
     [courseSlide('agenda')],
     steps,
   )
-  const uniqueId = uniqueIds()
+  const uniqueId = uniqueIds(course.flatMap((slide) => [fullId(slide), ...fullAliases(slide)]))
   return [...slides, courseSlide('end')].map((slide) => ({ ...slide, id: uniqueId(slide.id) }))
+}
+
+/** Returns the slide that a reference on another slide leads to. A module that's repeated refers to its own round. */
+export function inSameRound(
+  target: ShownSlide,
+  from: ShownSlide | undefined,
+  slides: readonly ShownSlide[],
+): ShownSlide {
+  if (from?.round === undefined || from.source.module !== target.source.module || target.id !== fullId(target.source))
+    return target
+  return slides.find(({ source, round }) => source === target.source && round === from.round) ?? target
 }
 
 /** Moves a hook right behind the cover: the server failure of module 1 if it's shown, or else the first module's hook. */
@@ -129,10 +154,14 @@ function nameOf(step: Step | undefined): string {
  * begin, but a plan can skip those slides, so we repeat that information where it's needed.
  */
 export function shownFrontmatter(slide: ShownSlide, slides: readonly ShownSlide[]): Frontmatter {
-  const { source, step, isHook = false, own, minutes, isOptional, changes, titleHtml, subtitleHtml } = slide
+  const { source, step, round, isHook = false, own, minutes, isOptional, changes, titleHtml, subtitleHtml } = slide
   const { module: _module, part: _part, ...frontmatter } = source.frontmatter
   const isInModule = source.module !== '' && !isHook
-  const opensModule = slide === slides.find((each) => each.source.module === source.module && each.isHook !== true)
+  const opensModule =
+    slide ===
+    slides.find((each) => each.source.module === source.module && each.round === round && each.isHook !== true)
+  const { answers } = frontmatter
+  const deck = round === undefined ? source.module : `${source.module} ${round}`
   const labIds = idList(frontmatter['lab']).map((lab) => `lab/${lab}`)
   const followsLab = labIds.length > 0 && slides.slice(0, slides.indexOf(slide)).some(({ id }) => labIds.includes(id))
   return {
@@ -140,11 +169,13 @@ export function shownFrontmatter(slide: ShownSlide, slides: readonly ShownSlide[
     minutes,
     tags: isOptional ? 'optional' : 'core',
     number: source.number,
-    deck: isInModule ? source.module : step === undefined ? '' : `step ${step}`,
+    deck: isInModule ? deck : step === undefined ? '' : `step ${step}`,
     ...(isInModule && { part: source.part }),
     ...(isInModule && opensModule && { module: source.module }),
     ...((frontmatter['journey'] !== undefined || source.id === 'end') && { journeyStages: journeyStages(slides) }),
     ...(['timer', 'break'].includes(source.id) && source.module === '' && { agenda: step }),
+    ...(round !== undefined && { round }),
+    ...(typeof answers === 'string' && { answers: idInRound(answers, { round, ...changes }) }),
     ...(followsLab && { followsLab }),
     ...(own !== undefined && { own }),
     ...((titleHtml ?? subtitleHtml) !== undefined && { wording: { titleHtml, subtitleHtml } }),

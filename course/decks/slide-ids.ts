@@ -67,12 +67,17 @@ export function slugOf(text: string): string {
   return words.match(/[\p{L}\p{M}\p{N}]+/gu)?.join('-') ?? ''
 }
 
-/** Returns a function that appends `-2`, `-3`, and so on to an id that it has seen before. */
-export function uniqueIds(): (id: string) => string {
+/**
+ * Returns a function that appends `-2`, `-3`, and so on to an id that it has seen before.
+ *
+ * @param reserved the ids that it must not make up
+ */
+export function uniqueIds(reserved: readonly string[] = []): (id: string) => string {
   const taken = new Set<string>()
   return (id) => {
     let unique = id
-    for (let count = 2; taken.has(unique); count++) unique = `${id}-${count}`
+    for (let count = 2; taken.has(unique) || (unique !== id && reserved.includes(unique)); count++)
+      unique = `${id}-${count}`
     taken.add(unique)
     return unique
   }

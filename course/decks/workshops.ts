@@ -23,6 +23,8 @@ export interface ModuleStep {
   readonly title?: string | undefined
   /** The ids of the module's slides to show, in order. */
   readonly slideIds: readonly string[]
+  /** A step that repeats a slide starts the module's next round, whose votes start fresh. Undefined in round 1. */
+  readonly round?: number | undefined
   /** By slide id. */
   readonly changes?: { readonly [id: string]: SlideChanges }
   /** By slide id. */
@@ -51,6 +53,8 @@ export interface SlideChanges {
   readonly clicks?: number
   /** The IDs of the predictions that the slide answers, but that the audience wasn't asked for. */
   readonly omittedPredictions?: readonly string[]
+  /** The predictions that the slide answers, but that the audience voted on in an earlier round. */
+  readonly earlierVotes?: readonly { readonly id: string; readonly round: number }[]
   /** True for a prediction that no later slide answers. */
   readonly revealsAnswer?: boolean
   /** For a slide of sources, the IDs of all that its module cites, so that skipping slides doesn't empty it. */
@@ -111,6 +115,12 @@ export const offeredPlanElementId = (plan: string): string => `${workshopElement
  */
 export function hasModule(number: number, workshop: Workshop | undefined): boolean {
   return workshop?.agenda.some((step) => 'module' in step && Number.parseInt(step.module, 10) === number) ?? true
+}
+
+/** Returns the ID under which a session keeps the votes on a slide's question, which differs in each round. */
+export function idInRound(id: string, frontmatter: Pick<ModuleStep, 'round'> & SlideChanges): string {
+  const { round = 1 } = frontmatter.earlierVotes?.find((vote) => vote.id === id) ?? frontmatter
+  return round === 1 ? id : `${id} #${round}`
 }
 
 export function hasLab({ agenda }: Workshop, id: string): boolean {

@@ -1,5 +1,6 @@
 <!-- A prepared question that has no correct answer. Next shows the votes. -->
 <script setup lang="ts">
+import { idInRound } from '../../course/decks/workshops.ts'
 import { useSlide } from '../page/host.ts'
 import VotePanel from './VotePanel.vue'
 
@@ -11,10 +12,11 @@ const { question = '', options } = defineProps<{
   options: readonly string[]
 }>()
 
+const { title, frontmatter } = useSlide()
 /** The server limits the length of an entry's name. */
-const defaultId = [useSlide().title, question, ...options].join(' ').slice(0, 160)
+const defaultId = [title, question, ...options].join(' ').slice(0, 160)
 </script>
 
 <template>
-  <VotePanel :asked="{ kind: 'choice', id: id ?? defaultId, text: question, options }" />
+  <VotePanel :asked="{ kind: 'choice', id: idInRound(id ?? defaultId, frontmatter), text: question, options }" />
 </template>

@@ -35,7 +35,7 @@ const predicted = computed((): Prediction => {
     throw new RangeError('<Predict> needs question, :options, and :answer, or a single :prediction.')
   return { id: question, question, options: texts, answer }
 })
-const asked = computed(() => questionOf(predicted.value))
+const asked = computed(() => questionOf(predicted.value, frontmatter))
 /** In a plan, Next always leads to the answer, so a projector needs no button even without a presenter view. */
 const hasRevealButton = computed(() => workshop === undefined || renderContext.value === 'presenter')
 const hands = computed(() => votes.of(asked.value.id, optionsOf(asked.value).length))

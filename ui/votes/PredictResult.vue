@@ -4,7 +4,7 @@
 -->
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import type { SlideChanges } from '../../course/decks/workshops.ts'
+import { idInRound, type SlideChanges } from '../../course/decks/workshops.ts'
 import { arrangeOptions } from '../../stage/protocol/question-kinds.ts'
 import { strings } from './strings.ts'
 import { predictions, questionOf } from './pending-prediction.ts'
@@ -20,7 +20,7 @@ const props = defineProps<{ prediction: Prediction }>()
 
 const { isPresented, slideNumber, frontmatter } = useSlide()
 const { omittedPredictions = [] } = frontmatter as SlideChanges
-const asked = computed(() => questionOf(props.prediction))
+const asked = computed(() => questionOf(props.prediction, frontmatter))
 watch(
   isPresented,
   () => {
@@ -31,7 +31,8 @@ watch(
 
 const estimates = computed(() => (asked.value.kind === 'number' ? votes.answers(asked.value.id) : []))
 const options = computed(() => {
-  const { id, options: texts, order, answer } = props.prediction
+  const { options: texts, order, answer } = props.prediction
+  const id = idInRound(props.prediction.id, frontmatter)
   return arrangeOptions(shownOptions(texts, votes.total(id, texts.length), answer), order).map(({ option }) => option)
 })
 const hasVotes = computed(() => estimates.value.length > 0 || options.value.some(({ hands }) => hands > 0))

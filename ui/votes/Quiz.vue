@@ -14,7 +14,7 @@ import { workshop } from '../room/workshop.ts'
 import { useBallot } from './use-ballot.ts'
 import { usePresenterControls } from './use-presenter-controls.ts'
 import { useKeys } from '../page/use-keys.ts'
-import { hasModule, type SlideChanges } from '../../course/decks/workshops.ts'
+import { hasModule, idInRound, type SlideChanges } from '../../course/decks/workshops.ts'
 import { strings } from './strings.ts'
 import { quizStep, type QuizQuestion } from './quiz-question.ts'
 import { shownOptions } from './shown-answers.ts'
@@ -41,16 +41,17 @@ const printedClick = usePrintedState(allClicks, { areClicks: true })
 const step = computed(() => quizStep(printedClick ?? clicks.value, questions.value.length))
 const index = computed(() => step.value.index)
 const question = computed(() => questions.value[index.value]!)
+const id = computed(() => idInRound(question.value.question, frontmatter))
 const isRevealed = computed(() => step.value.isRevealed)
 const correctIndex = computed(() => question.value.options.findIndex((option) => option.right))
 /** Buttons are hidden in print. */
 const isPrinted = computed(() => renderContext.value === 'print')
 watch(index, () => (selectedOption.value = undefined))
 
-const { canVote, own: ownVote, vote, problem } = useBallot(() => question.value.question)
+const { canVote, own: ownVote, vote, problem } = useBallot(() => id.value)
 const options = computed(() => {
   const texts = question.value.options.map(({ text }) => text)
-  const total = votes.total(question.value.question, texts.length)
+  const total = votes.total(id.value, texts.length)
   const shown = shownOptions(texts, total, isRevealed.value ? correctIndex.value : undefined)
   return arrangeOptions(shown, question.value.order)
 })
@@ -60,7 +61,7 @@ usePublishedQuestion(
     const { question: text, options: all, order } = question.value
     return {
       kind: 'choice' as const,
-      id: text,
+      id: id.value,
       text,
       options: all.map((option) => option.text),
       ...(order && { order }),
@@ -133,14 +134,14 @@ useKeys(
           </span>
         </button>
       </div>
-      <VoteInvitation v-if="!isPrinted" :question="question.question" :is-revealed="isRevealed" />
+      <VoteInvitation v-if="!isPrinted" :question="id" :is-revealed="isRevealed" />
     </div>
     <!-- An inactive slide briefly renders its last answer, which screen readers shouldn't announce. -->
     <p class="quiz-because" :aria-live="isActive ? 'polite' : 'off'">{{ isRevealed ? question.because : '' }}</p>
     <div class="quiz-foot">
       <span>{{ strings.quiz.progress(index + 1, questions.length) }}</span>
       <span v-if="problem" role="alert">{{ problem }}</span>
-      <VoteControls v-if="!isPrinted && !isRevealed" :question="question.question" :is-read-only="!hasControls" />
+      <VoteControls v-if="!isPrinted && !isRevealed" :question="id" :is-read-only="!hasControls" />
       <template v-if="hasControls">
         <button v-if="!(isRevealed && step.isLast)" type="button" class="theme-button" @click="onNext">
           {{ isRevealed ? strings.quiz.next : strings.quiz.reveal }}

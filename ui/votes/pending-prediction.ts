@@ -1,5 +1,7 @@
 /** Tracks a prediction from its vote to the slide that answers it, and then tells the phones and the server. */
+import { idInRound } from '../../course/decks/workshops.ts'
 import { addressEntry, outcomeEntry, pendingPredictionEntry, type Question } from '../../stage/protocol/messages.ts'
+import type { Slide } from '../page/host.ts'
 import { room } from '../room/room-state.ts'
 import type { Prediction } from './prediction.ts'
 import { votes } from '../room/votes.ts'
@@ -11,7 +13,9 @@ type Asked = QuestionContent & { readonly title?: string }
 const estimateId = (id: string): string => `${id} estimate`
 
 /** Returns the question that the audience votes on, including its answer. Only a shared session collects estimates. */
-export function questionOf({ id, question: text, options, order, answer, estimate }: Prediction): Asked {
+export function questionOf(prediction: Prediction, frontmatter: Slide['frontmatter']): Asked {
+  const { question: text, options, order, answer, estimate } = prediction
+  const id = idInRound(prediction.id, frontmatter)
   if (estimate === undefined || room.get(addressEntry) === undefined)
     return { id, text, kind: 'choice', options, ...(order && { order }), right: answer }
   return { id: estimateId(id), text, kind: 'number', unit: estimate.unit, result: estimate.result }

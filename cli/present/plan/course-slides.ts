@@ -1,6 +1,6 @@
 /** Reads `course-slides`, where a plan changes slides that it didn't write. */
 import { quote, type YamlValue } from '../../shared/yaml-file.ts'
-import type { PlanStep, SourceContext } from './plan-step.ts'
+import type { PlanStep, SourceContext, StepFields } from './plan-step.ts'
 import { overrideKeys, readSlideEntry, type OverrideFields } from './slide-overrides.ts'
 import { findSlideName, framingSlides, nameOf, slidesNamed, slidesWithCover, suggestName } from './step-slides.ts'
 
@@ -8,6 +8,8 @@ import { findSlideName, framingSlides, nameOf, slidesNamed, slidesWithCover, sug
 export interface CourseSlideEntry {
   readonly id: string
   readonly fields: OverrideFields
+  /** The steps of the entry's plan. A plan that includes it may show the slide again, without these changes. */
+  readonly steps: readonly StepFields[]
 }
 
 export function readCourseSlides(
@@ -22,7 +24,8 @@ export function readCourseSlides(
       .filter(({ fields }) => fields.slides === undefined)
       .flatMap((step) => slidesWithCover(step, course).filter(({ id }) => !step.skippedIds.includes(id)))
     const slide = findSlideName(name, value, framingSlides) ?? findSlideName(name, value, shown)
-    if (slide !== undefined) return { id: slide.id, fields: readSlideEntry(item, keysFor(slide.id)) }
+    if (slide !== undefined)
+      return { id: slide.id, fields: readSlideEntry(item, keysFor(slide.id)), steps: steps.map(({ fields }) => fields) }
     if (slidesNamed(name, course.map(nameOf)).length === 0)
       throw value.error(
         `Unknown course slide ${quote(name)}.${suggestName(name, [...framingSlides, ...shown])}`,
@@ -41,7 +44,13 @@ function keysFor(id: string): readonly (keyof OverrideFields)[] {
 }
 
 /** Merges the entries for one slide, key by key. The last one wins. */
-export function fieldsFor(id: string, entries: readonly CourseSlideEntry[]): OverrideFields | undefined {
-  const found = entries.filter((entry) => entry.id === id).map(({ fields }) => fields)
+export function fieldsFor(
+  id: string,
+  entries: readonly CourseSlideEntry[],
+  step?: StepFields,
+): OverrideFields | undefined {
+  const found = entries
+    .filter((entry) => entry.id === id && (step === undefined || entry.steps.includes(step)))
+    .map(({ fields }) => fields)
   return found.length === 0 ? undefined : (Object.assign({}, ...found) as OverrideFields)
 }

@@ -3,7 +3,7 @@ import type { ModuleStep, SlideOverrides } from '../../../course/decks/workshops
 import { selectSlides, type Selection } from './select-slides.ts'
 import type { OverrideFields } from './slide-overrides.ts'
 import { warnAboutSlides } from './slide-warnings.ts'
-import { trimSlides } from './trim-slides.ts'
+import { trimSlides, type Showing } from './trim-slides.ts'
 import type { YamlValue } from '../../shared/yaml-file.ts'
 
 export interface WrittenModuleStep extends Selection {
@@ -38,31 +38,38 @@ export function resolveModuleSteps(
     return { ...step, ...selected, cover, slides, isAllOptional }
   })
   const merged = new Set(steps.flatMap(({ namedByAlias }) => namedByAlias))
-  const stepOf = new Map<DeckSlide, WrittenModuleStep>()
-  for (const step of steps) {
+  const showings: (Showing & { readonly step: (typeof steps)[number] })[] = []
+  const rounds = steps.map((step) => {
     if (step.slides.length === 0 && !step.isAllOptional)
       throw placeOf(step).error(
         `This step leaves no slides of ${step.module}.`,
         'Skip fewer slides, or remove the step.',
       )
-    for (const slide of step.slides) {
-      if (!stepOf.has(slide)) stepOf.set(slide, step)
-      else if (!merged.has(slide)) throw repeatedSlideError(slide, stepOf.get(slide)!, step)
-    }
-  }
+    const latest = showings.findLast(({ slide }) => slide.module === step.module)?.round ?? 1
+    const isRepeat = (slide: DeckSlide): boolean =>
+      showings.some((each) => each.slide === slide && each.round === latest)
+    // A plan that names two former slides didn't ask to repeat the one that replaced both.
+    const startsRound = step.slides.some((slide) => isRepeat(slide) && !merged.has(slide))
+    const round = startsRound ? latest + 1 : latest
+    for (const slide of step.slides)
+      if (startsRound || !isRepeat(slide)) showings.push({ slide, step, round, isNamed: step.named.includes(slide) })
+    return round
+  })
 
-  const { kept, warnings } = trimSlides(course, [...stepOf.keys()], new Set(steps.flatMap(({ named }) => named)))
-  warnAboutSlides(warnings, { course, shown: [...kept.keys()], stepOf, warn })
+  const { kept, warnings } = trimSlides(course, showings)
+  warnAboutSlides(warnings, { course, shown: [...kept.keys()], warn })
 
   const resolved = new Map<YamlValue, ModuleStep>()
-  for (const step of steps) {
+  for (const [index, step] of steps.entries()) {
     const { module, title, value, cover, hasCovers, skipsCover, entries, isAllOptional } = step
-    const slides = [...kept].filter(([slide]) => stepOf.get(slide) === step)
+    const round = rounds[index]!
+    const slides = [...kept].flatMap(([each, changes]) => (each.step === step ? [[each.slide, changes] as const] : []))
     // The cover divides a module from what came before. A lone hook needs none, because it opens the workshop.
-    const needsDivider = hasCovers && !skipsCover && !stepOf.has(cover) && slides.some(([{ id }]) => id !== 'hook')
+    const showsCover = showings.some((each) => each.slide === cover && each.round <= round)
+    const needsDivider = hasCovers && !skipsCover && !showsCover && slides.some(([{ id }]) => id !== 'hook')
     if (needsDivider && cover.frontmatter['layout'] === 'cover') {
       slides.unshift([cover, {}])
-      stepOf.set(cover, step)
+      showings.push({ slide: cover, step, round, isNamed: false })
     }
     const changed = slides.filter(([, changes]) => Object.keys(changes).length > 0)
     const changes = Object.fromEntries(changed.map(([{ id }, each]) => [id, each]))
@@ -70,21 +77,11 @@ export function resolveModuleSteps(
       [...entries].map(([slide, entry]) => [slide.id, readOverrides(entry, fullId(slide), step.includedAt)]),
     )
     const slideIds = slides.map(([{ id }]) => id)
-    if (slides.length > 0 || isAllOptional) resolved.set(value, { module, title, slideIds, changes, overrides })
+    if (slides.length > 0 || isAllOptional)
+      resolved.set(value, { module, title, slideIds, changes, overrides, ...(round > 1 && { round }) })
     else warn(placeOf(step), `This step has no slides of ${module} left to show.\nAdd slides to it, or remove it.`)
   }
   return resolved
 }
 
 const placeOf = ({ includedAt, value }: WrittenModuleStep): YamlValue => includedAt ?? value
-
-function repeatedSlideError(slide: DeckSlide, first: WrittenModuleStep, second: WrittenModuleStep): Error {
-  const { path, line } = placeOf(first)
-  const file = path === placeOf(second).path ? '' : ` of ${path}`
-  return placeOf(second).error(
-    `The step on line ${line}${file} already shows the slide "${slide.id}" of ${slide.module}.`,
-    (first.includedAt ?? second.includedAt) === undefined
-      ? 'To split a module, give each step different parts with "only" or "skip".'
-      : 'Skip it in one of the two steps. To change its title or notes, use "course-slides".',
-  )
-}

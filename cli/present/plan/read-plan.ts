@@ -90,12 +90,12 @@ function readAgenda(steps: readonly PlanStep[], context: PlanContext): Step[] {
   const labs = steps.flatMap(({ fields: { lab } }) => (lab === undefined ? [] : findLab(lab).id))
   const uniqueName = uniqueIds()
   for (const reserved of ['course', 'lab', 'break', ...moduleIds(course)]) uniqueName(reserved)
-  const changesTo = (id: string): OverrideFields | undefined => fieldsFor(id, courseSlides)
 
   const moduleSteps = resolveModuleSteps(
     steps.flatMap(({ fields, hasCovers = true, hasOptionalSlides = true, skippedIds, includedAt }) => {
       const { module: value, title, only, skip } = fields
       if (value === undefined) return []
+      const changesTo = (id: string): OverrideFields | undefined => fieldsFor(id, courseSlides, fields)
       const selection = { only, skip, hasOptionalSlides, labs, skippedIds, changesTo }
       return { ...selection, module: findModule(value, course), title: title?.text(), value, includedAt, hasCovers }
     }),
@@ -114,7 +114,7 @@ function readAgenda(steps: readonly PlanStep[], context: PlanContext): Step[] {
     }
     if (step.lab !== undefined) {
       const { id, minutes } = findLab(step.lab)
-      const fields = { notes: step.notes, minutes: step.minutes, ...changesTo(`lab/${id}`) }
+      const fields = { notes: step.notes, minutes: step.minutes, ...fieldsFor(`lab/${id}`, courseSlides, step) }
       return { lab: id, minutes, ...collectOverrides(fields, `lab/${id}`, includedAt, context) }
     }
     if (step.questions !== undefined) {
@@ -130,7 +130,9 @@ function readAgenda(steps: readonly PlanStep[], context: PlanContext): Step[] {
   })
 }
 
-function checkNotes({ agenda }: Workshop, { course, notes }: PlanContext): readonly string[] {
+function checkNotes(workshop: Workshop, { course, notes }: PlanContext): readonly string[] {
+  if (notes.length === 0) return []
+  const { agenda } = workshop
   const allIds = (slide: DeckSlide): string[] => [fullId(slide), ...fullAliases(slide)]
   // A plan that marks a slide as optional expects to lose it, along with the sentences about it.
   const isPlanned = ({ module, id }: DeckSlide): boolean =>
@@ -138,8 +140,7 @@ function checkNotes({ agenda }: Workshop, { course, notes }: PlanContext): reado
       (step) =>
         'module' in step && step.module === module && (step.slideIds.includes(id) || step.overrides?.[id]?.isOptional),
     )
-  const ownIds = agenda.flatMap((step) => ('slides' in step ? step.slides.map(({ id }) => id) : []))
-  const ids = [...course.flatMap(allIds), ...ownIds]
+  const ids = [...course.flatMap(allIds), ...assembleSlides(course, workshop).map(({ id }) => id)]
   const skippedIds = course.filter((slide) => slide.module !== '' && !isPlanned(slide)).flatMap(allIds)
   return notes.flatMap((each) => checkReferences(each, ids, skippedIds))
 }

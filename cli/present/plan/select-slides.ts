@@ -25,6 +25,8 @@ export interface SelectedSlides {
   readonly entries: ReadonlyMap<DeckSlide, OverrideFields>
 }
 
+const repeatFix = 'Remove one. To repeat a slide, add another step for its module.'
+
 /**
  * Applies a module step's `only` and `skip`, and returns the slides in the order of `only`. A slide that it names by id
  * is shown even if its deck tags it as optional.
@@ -44,6 +46,8 @@ export function selectSlides(
     if (written.has(slide) || changes !== undefined) entries.set(slide, { ...written.get(slide), ...changes })
   }
   const wanted = items.flatMap((item) => namesIn(item.isMapping ? readEntry(item).slide : item, deck))
+  for (const name of new Set(wanted.filter((each, i) => wanted.indexOf(each) < i)))
+    warn(only!, `This step names ${quote(name)} twice, but shows it once.\n${repeatFix}`)
   const skipped = namesIn(skip, deck)
   const namedByAlias = deck.filter(({ aliases }) => aliases.some((id) => wanted.includes(id)))
   const named = deck.filter((slide) => wanted.includes(slide.id) || namedByAlias.includes(slide))
@@ -88,8 +92,7 @@ function readEntries(items: readonly YamlValue[], deck: readonly DeckSlide[]): R
         `${written} isn't the id of a single slide.`,
         `To list the ids, run: npx peerlab plan slides ${deck[0]!.module}`,
       )
-    if (entries.has(slide))
-      throw entry.slide.error(`The slide ${written} has two entries.`, 'A plan shows a slide once, so merge them.')
+    if (entries.has(slide)) throw entry.slide.error(`The slide ${written} has two entries.`, repeatFix)
     entries.set(slide, entry)
   }
   return entries

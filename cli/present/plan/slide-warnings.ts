@@ -2,41 +2,44 @@
 import { fullId, idList, type DeckSlide } from '../../../course/decks/slide-ids.ts'
 import type { YamlValue } from '../../shared/yaml-file.ts'
 import type { Selection } from './select-slides.ts'
-import { dependentsOf, type SlideProblem } from './trim-slides.ts'
+import { dependentsOf, type Showing, type SlideProblem } from './trim-slides.ts'
 
 interface StepOrigin extends Pick<Selection, 'labs' | 'skippedIds'> {
   readonly value: YamlValue
   readonly includedAt: YamlValue | undefined
 }
 
+interface StepShowing extends Showing {
+  readonly step: StepOrigin
+}
+
 export interface WarningOptions {
   readonly course: readonly DeckSlide[]
-  readonly shown: readonly DeckSlide[]
-  readonly stepOf: ReadonlyMap<DeckSlide, StepOrigin>
+  readonly shown: readonly StepShowing[]
   readonly warn: (value: YamlValue, message: string) => void
 }
 
 /** A slide of an included plan, and the full ids of the slides or labs that it needs. */
 interface Orphan {
-  readonly slide: DeckSlide
+  readonly showing: Showing
   readonly needs: readonly string[]
   readonly includedAt: YamlValue
 }
 
-export function warnAboutSlides(problems: ReadonlyMap<DeckSlide, SlideProblem>, options: WarningOptions): void {
-  const { course, shown, stepOf, warn } = options
-  const orphans = shown.flatMap((slide) => findOrphan(slide, stepOf.get(slide)!, problems.get(slide)))
-  for (const [slide, problem] of problems) {
-    if (orphans.some((orphan) => orphan.slide === slide)) continue
-    const { includedAt, value } = stepOf.get(slide)!
-    warn(includedAt ?? value, `The slide ${fullId(slide)} ${describeProblem(slide, problem)}`)
+export function warnAboutSlides(problems: ReadonlyMap<StepShowing, SlideProblem>, options: WarningOptions): void {
+  const { course, shown, warn } = options
+  const orphans = shown.flatMap((showing) => findOrphan(showing, problems.get(showing)))
+  for (const [showing, problem] of problems) {
+    if (orphans.some((orphan) => orphan.showing === showing)) continue
+    const { slide, step } = showing
+    warn(step.includedAt ?? step.value, `The slide ${fullId(slide)} ${describeProblem(slide, problem)}`)
   }
   // One skipped slide can orphan ten, which all have the same fix.
   for (const [includedAt, group] of Map.groupBy(orphans, (orphan) => orphan.includedAt)) {
     const needs = listOf(group.flatMap((orphan) => orphan.needs))
-    const toSkip = group.flatMap(({ slide }) => [slide, ...dependentsOf(slide, shown, course)])
+    const toSkip = group.flatMap(({ showing }) => [showing.slide, ...dependentsOf(showing, shown, course)])
     const subject =
-      group.length === 1 ? `The slide ${fullId(group[0]!.slide)} depends` : `${group.length} slides depend`
+      group.length === 1 ? `The slide ${fullId(group[0]!.showing.slide)} depends` : `${group.length} slides depend`
     warn(
       includedAt,
       `${subject} on what this step leaves out.\nKeep ${needs}, or also skip: ${listOf(toSkip.map(fullId))}`,
@@ -44,17 +47,17 @@ export function warnAboutSlides(problems: ReadonlyMap<DeckSlide, SlideProblem>, 
   }
 }
 
-function findOrphan(slide: DeckSlide, step: StepOrigin, problem: SlideProblem | undefined): Orphan | [] {
-  const { includedAt, labs, skippedIds = [] } = step
+function findOrphan(showing: StepShowing, problem: SlideProblem | undefined): Orphan | [] {
+  const { includedAt, labs, skippedIds = [] } = showing.step
   if (includedAt === undefined) return []
-  const ownLabs = idList(slide.frontmatter['lab'])
+  const ownLabs = idList(showing.slide.frontmatter['lab'])
   if (ownLabs.length > 0 && !ownLabs.some((lab) => labs.includes(lab)))
-    return { slide, includedAt, needs: ownLabs.map((lab) => `lab/${lab}`) }
+    return { showing, includedAt, needs: ownLabs.map((lab) => `lab/${lab}`) }
   if (problem?.kind !== 'missing') return []
   // Several slides can answer one prediction, but the included plan may show only one of them.
   const needs = problem.needs.map(fullId)
   const skipped = needs.filter((id) => skippedIds.includes(id))
-  return { slide, includedAt, needs: skipped.length > 0 ? skipped : needs }
+  return { showing, includedAt, needs: skipped.length > 0 ? skipped : needs }
 }
 
 function describeProblem(slide: DeckSlide, problem: SlideProblem): string {

@@ -3,58 +3,60 @@ import { findSlide, idList, type DeckSlide } from '../../../course/decks/slide-i
 import type { SlideChanges } from '../../../course/decks/workshops.ts'
 import { readQuestions, type QuestionSource, type SlideQuestions } from './slide-questions.ts'
 
-export interface TrimmedSlides {
+/** One appearance of a slide in a plan. */
+export interface Showing {
+  readonly slide: DeckSlide
+  readonly round: number
+  /** True if the plan names the slide by id. It then gets a warning instead of being dropped silently. */
+  readonly isNamed: boolean
+}
+
+export interface TrimmedSlides<Shown> {
   /** The slides to show, and how each one differs from the deck. */
-  readonly kept: ReadonlyMap<DeckSlide, SlideChanges>
-  readonly warnings: ReadonlyMap<DeckSlide, SlideProblem>
+  readonly kept: ReadonlyMap<Shown, SlideChanges>
+  readonly warnings: ReadonlyMap<Shown, SlideProblem>
 }
 
 export type SlideProblem =
   | { readonly kind: 'untaught-quiz' | 'computed-quiz' }
   | { readonly kind: 'missing' | 'too-early'; readonly needs: readonly DeckSlide[] }
 
-/**
- * @param selected the slides that the plan selects, in order
- * @param named the slides that the plan names by id. They get a warning instead of being dropped silently.
- */
-export function trimSlides(
+/** @param showings the slides that the plan selects, in order */
+export function trimSlides<Shown extends Showing>(
   course: readonly DeckSlide[],
-  selected: readonly DeckSlide[],
-  named: ReadonlySet<DeckSlide>,
-): TrimmedSlides {
-  const kept = new Map<DeckSlide, SlideChanges>()
-  const warnings = new Map<DeckSlide, SlideProblem>()
-  for (const slide of selected) {
-    const { changes, missing, isEmpty } = adapt(slide, selected, course)
-    const later = prerequisitesOf(slide, course).find((each) => selected.indexOf(each) > selected.indexOf(slide))
-    if (!isEmpty && (missing.length === 0 || named.has(slide))) kept.set(slide, changes)
-    if (named.has(slide) && isEmpty) warnings.set(slide, { kind: 'untaught-quiz' })
-    else if (named.has(slide) && missing.length > 0)
-      warnings.set(slide, { kind: 'missing', needs: [...new Set(missing)] })
-    else if (later !== undefined) warnings.set(slide, { kind: 'too-early', needs: [later] })
+  showings: readonly Shown[],
+): TrimmedSlides<Shown> {
+  const kept = new Map<Shown, SlideChanges>()
+  const warnings = new Map<Shown, SlideProblem>()
+  const selected = showings.map(({ slide }) => slide)
+  for (const [position, showing] of showings.entries()) {
+    const { slide, isNamed } = showing
+    const { changes, missing, isEmpty } = adapt(position, showings, course)
+    const later = prerequisitesOf(slide, course).find((each) => selected.indexOf(each) > position)
+    if (!isEmpty && (missing.length === 0 || isNamed)) kept.set(showing, changes)
+    if (isNamed && isEmpty) warnings.set(showing, { kind: 'untaught-quiz' })
+    else if (isNamed && missing.length > 0) warnings.set(showing, { kind: 'missing', needs: [...new Set(missing)] })
+    else if (later !== undefined) warnings.set(showing, { kind: 'too-early', needs: [later] })
     else if (
       questionsOf(slide).quiz === undefined &&
       prerequisitesOf(slide, course).length === 0 &&
       !isCovered(slide.module, selected, course)
     )
-      warnings.set(slide, { kind: 'computed-quiz' })
+      warnings.set(showing, { kind: 'computed-quiz' })
   }
   if (kept.size === selected.length) return { kept, warnings }
   // Other slides may have needed the ones that we just dropped.
-  const rest = trimSlides(course, [...kept.keys()], named)
+  const rest = trimSlides(course, [...kept.keys()])
   return { kept: rest.kept, warnings: new Map([...warnings, ...rest.warnings]) }
 }
 
 /** Returns the slides that have to go along with one that's skipped, directly or through others. */
-export function dependentsOf(
-  skipped: DeckSlide,
-  shown: readonly DeckSlide[],
-  course: readonly DeckSlide[],
-): readonly DeckSlide[] {
-  const rest = shown.filter((slide) => slide !== skipped)
-  const before = trimSlides(course, shown, new Set([skipped])).kept
-  const after = trimSlides(course, rest, new Set()).kept
-  return rest.filter((slide) => before.has(slide) && !after.has(slide))
+export function dependentsOf(skipped: Showing, shown: readonly Showing[], course: readonly DeckSlide[]): DeckSlide[] {
+  const all = shown.map((each) => ({ ...each, isNamed: each === skipped }))
+  const rest = all.filter(({ isNamed }) => !isNamed)
+  const before = trimSlides(course, all).kept
+  const after = trimSlides(course, rest).kept
+  return rest.filter((each) => before.has(each) && !after.has(each)).map(({ slide }) => slide)
 }
 
 /** Lists the `needs` of a slide and its quiz that name no slide. */
@@ -66,22 +68,30 @@ export function unknownNeeds(slide: DeckSlide, course: readonly DeckSlide[]): re
 }
 
 function adapt(
-  slide: DeckSlide,
-  shown: readonly DeckSlide[],
+  position: number,
+  showings: readonly Showing[],
   course: readonly DeckSlide[],
 ): { changes: SlideChanges; missing: readonly DeckSlide[]; isEmpty: boolean } {
+  const { slide, round } = showings[position]!
   const { quiz = [], asks, answers } = questionsOf(slide)
-  const soFar = shown.slice(0, shown.indexOf(slide) + 1)
+  const shown = showings.map((each) => each.slide)
+  const soFar = shown.slice(0, position + 1)
+  const repeat = shown.indexOf(slide, position + 1)
+  const untilRepeat = shown.slice(position, repeat === -1 ? undefined : repeat)
   const deck = course.filter(({ module }) => module === slide.module)
   const answering = deck.filter((each) => questionsOf(each).answers.some((id) => asks.includes(id)))
-  const isUnanswered = answering.length > 0 && !answering.some((each) => shown.includes(each, soFar.length - 1))
-  const unasked = answers.filter((id) => !soFar.some((each) => questionsOf(each).asks.includes(id)))
+  const isUnanswered = answering.length > 0 && !answering.some((each) => untilRepeat.includes(each))
+  const roundOf = (id: string): number | undefined =>
+    showings[soFar.findLastIndex((each) => questionsOf(each).asks.includes(id))]?.round
+  const unasked = answers.filter((id) => roundOf(id) === undefined)
+  const earlierVotes = answers.map((id) => ({ id, round: roundOf(id) ?? round })).filter((vote) => vote.round !== round)
   const omitted = [...quiz.keys()].filter((index) => !isTaught(quiz[index]!, slide, soFar, course))
   const needed = prerequisitesOf(slide, course)
   return {
     changes: {
       ...(omitted.length > 0 && { omittedQuestions: omitted, clicks: 2 * (quiz.length - omitted.length) - 1 }),
       ...(unasked.length > 0 && { omittedPredictions: unasked }),
+      ...(earlierVotes.length > 0 && { earlierVotes }),
       ...(isUnanswered && { revealsAnswer: true }),
       ...(slide.frontmatter['layout'] === 'sources' && {
         readingList: [...new Set(deck.flatMap(({ frontmatter }) => idList(frontmatter['sources'])))],

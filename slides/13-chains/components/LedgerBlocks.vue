@@ -5,8 +5,9 @@
 -->
 <script setup lang="ts">
 import { searchNonce } from '@peerlab/engine/protocols'
-import { useIsSlideActive } from '@slidev/client'
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue'
+import { idInRound } from '../../../course/decks/workshops.ts'
+import { useSlide } from '../../../ui/page/host.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { blocksOf, firstLines, maxLineLength, withLine, zeros, type LedgerLine } from './ledger.ts'
 
@@ -21,7 +22,8 @@ const { isRevealed = false } = defineProps<{
   isRevealed?: boolean
 }>()
 
-const stateKey = 'ledger'
+const { isActive, frontmatter } = useSlide()
+const stateKey = idInRound('ledger', frontmatter)
 /**
  * The time spent searching for a nonce per animation frame. It keeps the counter moving while letting a slow laptop
  * spend most of its time hashing.
@@ -33,7 +35,6 @@ const framesPerUpdate = 3
 const initialLedger: Ledger = { lines: firstLines, tries: 0 }
 const tampered: Ledger = { lines: withLine(firstLines, 1, { text: 'Bob pays Carol 500' }), tries: 0 }
 
-const isActive = useIsSlideActive()
 /** A viewer's local edits, which last until the presenter changes the ledger. */
 const localLedger = shallowRef<Ledger>()
 const sharedLedger = computed(() => room.get(stateKey) as Ledger | undefined)

@@ -3,10 +3,11 @@
   shared session, it also shows the QR code and the turnout.
 -->
 <script setup lang="ts">
-import { useIsSlideActive, useSlideContext } from '@slidev/client'
 import type { QuizQuestion } from '@peerlab/ui/components'
 import { computed } from 'vue'
+import { idInRound } from '../../../course/decks/workshops.ts'
 import { addressEntry, turnoutEntry } from '../../../stage/protocol/messages.ts'
+import { useSlide } from '../../../ui/page/host.ts'
 import { votes } from '../../../ui/room/votes.ts'
 import { useSlideSteps } from '../../../ui/room/clicker.ts'
 import { room } from '../../../ui/room/room-state.ts'
@@ -16,16 +17,16 @@ import { strings } from '../../theme/strings.ts'
 
 const { questions } = defineProps<{ questions: readonly QuizQuestion[] }>()
 
-const { $renderContext } = useSlideContext()
-const isActive = useIsSlideActive()
+const { frontmatter, isPresented, renderContext } = useSlide()
 const asked = computed(() => {
   const { question, options } = questions[0]!
-  return { kind: 'choice' as const, id: question, text: question, options: options.map(({ text }) => text) }
+  const id = idInRound(question, frontmatter)
+  return { kind: 'choice' as const, id, text: question, options: options.map(({ text }) => text) }
 })
 usePublishedQuestion(asked)
 useSlideSteps({
   next: () => undefined,
-  defersVote: () => isActive.value && ['slide', 'presenter'].includes($renderContext.value),
+  defersVote: () => isPresented.value,
 })
 
 const isOpen = computed(() => room.get(addressEntry) !== undefined && !votes.areShown(asked.value.id))
@@ -34,7 +35,7 @@ const phones = computed(() => Math.max(answered.value, room.get(turnoutEntry)?.p
 </script>
 
 <template>
-  <div v-if="isOpen && $renderContext !== 'print'" class="open-vote">
+  <div v-if="isOpen && renderContext !== 'print'" class="open-vote">
     <VoteInvitation :question="asked.id" />
     <span v-if="phones > 0">{{ strings.votes.answered(answered, phones) }}</span>
   </div>

@@ -3,6 +3,8 @@
 import type { Bar } from '@peerlab/ui/charts'
 import { BarChart } from '@peerlab/ui/components'
 import { computed } from 'vue'
+import { idInRound } from '../../../course/decks/workshops.ts'
+import { useSlide } from '../../../ui/page/host.ts'
 import { afterVotes, bestCommands, cause, lateBlocks, replay } from '../room-page.ts'
 import { winnerOf } from './ballot-winner.ts'
 import IncidentPicture from './IncidentPicture.vue'
@@ -15,7 +17,8 @@ const { after, showsDebrief } = defineProps<{
   showsDebrief?: boolean
 }>()
 
-const state = computed(() => afterVotes(after, winnerOf))
+const { frontmatter } = useSlide()
+const state = computed(() => afterVotes(after, (id, options) => winnerOf(idInRound(id, frontmatter), options)))
 const beat = computed(() => (showsDebrief ? cause : state.value.beat))
 const telemetry = computed(() => replay(state.value.commands))
 const untilMs = computed(() => state.value.ballot?.now ?? telemetry.value.durationMs)
@@ -50,7 +53,7 @@ const marks = computed(() =>
     <template #vote>
       <RoomBallot
         v-if="state.ballot"
-        :id="state.ballot.id"
+        :id="idInRound(state.ballot.id, frontmatter)"
         :text="state.ballot.text"
         :options="state.ballot.choices.map(({ label }) => label)"
       />

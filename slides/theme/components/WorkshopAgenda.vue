@@ -27,7 +27,9 @@ function describe({ step, slides }: TimetableEntry): { kind: string; title: stri
   if ('slides' in step!) return { kind: 'talk', title: step.title }
   if (step!.title !== undefined) return { kind: 'talk', title: step!.title }
   const { title = step!.module, question } = courseModules.find(({ id }) => id === step!.module) ?? {}
-  const isContinued = shownSlides.some((each) => each.source.module === step!.module && each.step! < slides[0]!.step!)
+  const isContinued = shownSlides.some(
+    (each) => each.source.module === step!.module && each.round === step!.round && each.step! < slides[0]!.step!,
+  )
   return { kind: 'talk', title, detail: isContinued ? strings.agenda.continued : question }
 }
 </script>

@@ -4,13 +4,14 @@ import type { ShownSlide } from '../../../course/decks/assemble-slides.ts'
 import { html } from '../../../shared/html.ts'
 import { planFilesPath } from '../../../stage/protocol/presentation.ts'
 import { audienceAddress } from '../../../ui/room/audience-address.ts'
-import { findAddressed } from './slide-addresses.ts'
+import { findLinked } from './slide-addresses.ts'
 
 export function preparePdf(router: Router, slides: readonly ShownSlide[]): void {
+  // A page's ID starts with its slide's number, as in `012-01`.
+  const slideOn = (page: Element | null): ShownSlide | undefined => slides[Number.parseInt(page?.id ?? '', 10) - 1]
   const firstPages = new Map<ShownSlide | undefined, Element>()
   for (const page of document.querySelectorAll('.print-slide-container')) {
-    // A page's ID starts with its slide's number, as in `012-01`.
-    const slide = slides[Number.parseInt(page.id, 10) - 1]
+    const slide = slideOn(page)
     if (slide !== undefined && !firstPages.has(slide)) firstPages.set(slide, page)
   }
 
@@ -23,7 +24,8 @@ export function preparePdf(router: Router, slides: readonly ShownSlide[]): void 
     const href = link.getAttribute('href')!
     if (/^[a-z][\w+.-]*:/i.test(href)) continue
     const route = href.startsWith('#') ? router.resolve(href.replace(/^#\/?/, '/')) : undefined
-    const page = route?.name === 'play' ? firstPages.get(findAddressed(route, slides)) : undefined
+    const from = slideOn(link.closest('.print-slide-container'))
+    const page = route?.name === 'play' ? firstPages.get(findLinked(route, from, slides)) : undefined
     if (page !== undefined) link.setAttribute('href', `#${page.id}`)
     else if (site === undefined || href.includes(planFilesPath)) link.removeAttribute('href')
     else link.setAttribute('href', new URL(href, site).href)

@@ -1,7 +1,12 @@
 import { slides } from '#slidev/slides'
 import { shallowReactive } from 'vue'
 import type { Router } from 'vue-router'
-import { assembleSlides, shownFrontmatter, type ShownSlide } from '../../../course/decks/assemble-slides.ts'
+import {
+  assembleSlides,
+  inSameRound,
+  shownFrontmatter,
+  type ShownSlide,
+} from '../../../course/decks/assemble-slides.ts'
 import { identifySlides, type SourceSlide } from '../../../course/decks/slide-ids.ts'
 import { replaceSlideReferences } from '../../../course/decks/slide-references.ts'
 import { hasModule } from '../../../course/decks/workshops.ts'
@@ -10,7 +15,7 @@ import { fitNotes, omitQuestionNotes } from './fit-notes.ts'
 import { keepTitle } from './keep-title.ts'
 import { outlineOf } from './outline.ts'
 import type { CourseSlide } from './plan.ts'
-import { followLinksInPresenterView, routeBySlideId, slideAddress } from './slide-addresses.ts'
+import { followLinks, routeBySlideId, slideAddress } from './slide-addresses.ts'
 import { presentationId } from '../../../ui/room/served.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
 
@@ -52,15 +57,16 @@ export function selectSlides(router: Router): void {
     info.noteHTML = info.fitNotes(info.noteHTML ?? '')
   }
   routeBySlideId(router, shownSlides, course)
-  followLinksInPresenterView(router)
+  followLinks(router, shownSlides)
   if (workshop !== undefined) keepTitle(router, workshop.title)
 }
 
-function notesOf({ id, own, changes, notesHtml }: ShownSlide, html: string): string {
+function notesOf(shown: ShownSlide, html: string): string {
+  const { id, own, changes, notesHtml } = shown
   const numberOf = (target: string): number | undefined => {
     const fullId = target.includes('/') ? target : `${id.split('/')[0]}/${target}`
-    const index = shownSlides.findIndex((each) => [each.id, ...each.aliases].includes(fullId))
-    return index === -1 ? undefined : index + 1
+    const found = shownSlides.find((each) => [each.id, ...each.aliases].includes(fullId))
+    return found && shownSlides.indexOf(inSameRound(found, shown, shownSlides)) + 1
   }
   if (notesHtml !== undefined) {
     // In a plan's notes, a number already counts the slides on screen.

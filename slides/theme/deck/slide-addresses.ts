@@ -1,6 +1,6 @@
 /** Makes a slide's id its address. A number, an alias, or a module's ID redirects to that address. */
 import { START_LOCATION, type RouteLocationNormalized, type RouteLocationRaw, type Router } from 'vue-router'
-import type { ShownSlide } from '../../../course/decks/assemble-slides.ts'
+import { inSameRound, type ShownSlide } from '../../../course/decks/assemble-slides.ts'
 import { captionsParameter, moduleParameter } from '../../../course/decks/deck-link.ts'
 import { findSlide, type DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { lecturePlaceKey, readLastPlace, saveLastPlace } from '../../../ui/page/last-place.ts'
@@ -70,17 +70,34 @@ export function routeBySlideId(router: Router, slides: readonly ShownSlide[], co
   })
 }
 
-/** Keeps the presenter view open when the presenter clicks a link to a slide, on a slide or in the notes. */
-export function followLinksInPresenterView(router: Router): void {
-  document.addEventListener('click', (event) => {
+/** Keeps a click on a link, on a slide or in the notes, within the presenter view and within a repeated module. */
+export function followLinks(router: Router, slides: readonly ShownSlide[]): void {
+  function follow(event: MouseEvent): void {
     const href = (event.target as Element).closest('a:not([target])')?.getAttribute('href')
     const isModified = event.ctrlKey || event.metaKey || event.shiftKey
-    if (router.currentRoute.value.name !== 'presenter' || isModified || href?.startsWith('#/') !== true) return
-    const { name, fullPath } = router.resolve(href.slice(1))
-    if (name !== 'play' || event.defaultPrevented) return
+    const from = router.currentRoute.value
+    if (!isSlideView(from) || isModified || href?.startsWith('#/') !== true) return
+    const to = router.resolve(href.slice(1))
+    if (to.name !== 'play') return
+    const slide = findLinked(to, findAddressed(from, slides), slides)
+    const isElsewhere = slide !== findAddressed(to, slides)
+    if (!isElsewhere && from.name !== 'presenter') return
     event.preventDefault()
-    void router.push(`/presenter${fullPath}`)
-  })
+    const address = isElsewhere ? slideAddress(router, slide!, slides) : to.path.slice(1)
+    void router.push({ path: viewPath(from, address), query: to.query })
+  }
+  // Slidev's <Link> navigates in its own listener, unless an earlier one has prevented the default.
+  document.addEventListener('click', follow, { capture: true })
+}
+
+/** Returns the slide that a link on another slide leads to. */
+export function findLinked(
+  to: Pick<Route, 'params' | 'query'>,
+  from: ShownSlide | undefined,
+  slides: readonly ShownSlide[],
+): ShownSlide | undefined {
+  const slide = findAddressed(to, slides)
+  return slide === undefined || /^\d+$/.test(String(to.params['no'])) ? slide : inSameRound(slide, from, slides)
 }
 
 const isSlideView = ({ name }: Route): boolean => name === 'play' || name === 'presenter'

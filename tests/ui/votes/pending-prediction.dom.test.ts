@@ -21,17 +21,17 @@ test.each([
 test('opening the next prediction resolves the previous one, but going back does not', async () => {
   const { predictions, questionOf, room, tell } = await open()
   for (const id of ['p', 'q']) await tell(answeredEntry(id), 1)
-  predictions.open(questionOf({ ...prediction, id: 'q' }), 9)
-  predictions.open(questionOf(prediction), 5)
+  predictions.open(questionOf({ ...prediction, id: 'q' }, {}), 9)
+  predictions.open(questionOf(prediction, {}), 5)
   expect(room.get(outcomeEntry)).toBeUndefined()
-  predictions.open(questionOf({ ...prediction, id: 'q' }), 9)
+  predictions.open(questionOf({ ...prediction, id: 'q' }, {}), 9)
   expect(room.get(outcomeEntry)).toMatchObject({ id: 'p', right: 1, slide: 9 })
 })
 
 test('a prediction with an estimate asks for a number only in a shared session', async () => {
   const { questionOf, tell } = await open()
   const estimated = { ...prediction, estimate: { result: 54, unit: 'peers' } }
-  expect(questionOf(estimated)).toMatchObject({ id: 'p', right: 1 })
+  expect(questionOf(estimated, {})).toMatchObject({ id: 'p', right: 1 })
   await tell(addressEntry, 'http://192.0.2.1:3030/')
-  expect(questionOf(estimated)).toMatchObject({ id: 'p estimate', kind: 'number', result: 54 })
+  expect(questionOf(estimated, {})).toMatchObject({ id: 'p estimate', kind: 'number', result: 54 })
 })

@@ -15,7 +15,8 @@ const course = writeCourse([
   'tree',
   'title\nmodule: 02-b\nlayout: cover',
   'intro',
-  'push',
+  'push\nanswers: reach',
+  'push-2\ntags: optional',
   'title\nmodule: 03-c\nlayout: cover',
   'task\nlab: 03-gossip',
   'demo\nlab: 03-gossip',
@@ -46,9 +47,16 @@ function present(steps: string, keys = '') {
 test.each([
   ['{plan: base/talk.yaml}', 'intro star recap outlook 02-b/intro 02-b/push'],
   ['{plan: short.yaml}', 'intro star recap outlook'],
-  ['{plan: short.yaml, skip: outlook}, {module: 2}', 'intro star recap 02-b/title 02-b/intro 02-b/push'],
+  ['{plan: short.yaml, skip: outlook}, {module: 2}', 'intro star recap 02-b/title 02-b/intro 02-b/push 02-b/push-2'],
   ['{plan: base/talk.yaml, skip: "outlook, 02-b"}', 'intro star recap'],
-  ['{module: 2, skip: title}, {questions: 3}, {break: 5}', '02-b/intro 02-b/push questions/ask break/after-02-b'],
+  [
+    '{module: 2, skip: [title, push-2]}, {questions: 3}, {break: 5}',
+    '02-b/intro 02-b/push questions/ask break/after-02-b',
+  ],
+  [
+    '{plan: base/talk.yaml, only: 02-b}, {module: 2}',
+    '02-b/intro 02-b/push 02-b/title 02-b/intro-2 02-b/push-3 02-b/push-2',
+  ],
   ['{plan: day.yaml, skip: [pizza, break/after-ours]}', 'ours/hello course/setup lab/03-gossip'],
   ['{plan: day.yaml, skip: [pizza, Break]}', 'ours/hello course/setup lab/03-gossip'],
   ['{plan: day.yaml, skip: [ours/hello, lab/03-gossip]}', 'ours/pizza break/after-ours'],
@@ -67,6 +75,23 @@ test('a plan that only adds its own slides inherits the title, the logo, and the
 
 test('a plan that adds a break has no time slot unless it sets one', () => {
   expect(present('{plan: base/talk.yaml}, {break: 5}').minutes).toBeUndefined()
+})
+
+test("an included plan's changes don't apply where the slide is repeated", () => {
+  write('reworded.yaml', 'agenda: [{module: 1}]\ncourse-slides: [{slide: star, title: Hubs}]')
+  const { slide } = present('{plan: reworded.yaml}, {module: 1}')
+  expect([slide('01-a/star').title, slide('01-a/star-2').title]).toEqual(['Hubs', 'Heading'])
+})
+
+test('a repeated module has its own schedule, and answers its own predictions', () => {
+  const slides = assembleSlides(course, present('{module: 2}, {module: 2}').workshop)
+  const [first, second] = slides
+    .filter(({ source }) => source.id === 'push')
+    .map((each) => shownFrontmatter(each, slides))
+  expect([first, second]).toMatchObject([
+    { answers: 'reach', deck: '02-b' },
+    { answers: 'reach #2', deck: '02-b 2', round: 2 },
+  ])
 })
 
 test('course-slides changes only the keys that it sets', () => {

@@ -46,6 +46,8 @@ test.each([
   ['skipping an answer skips its prediction', '{module: 2, skip: push}', 'cover pull recap outlook quiz'],
   ['an exercise needs the slides before it', '{module: 3, skip: relay}', 'cover reading'],
   ['an alias selects its slide', '{module: 2, only: old-push}', 'cover push'],
+  ['a step can repeat a slide', '{module: 1}, {module: 1, only: star}', 'cover star mesh | star'],
+  ['each round has its cover', '{module: 1, only: star}, {module: 1}', 'cover star | cover star mesh'],
   ['a merged slide appears once', '{module: 2, only: old-push}, {module: 2, only: [push, pull]}', 'cover push | pull'],
 ])('%s', (_, steps, ids) => {
   expect(plan(steps)).toMatchObject({ ids, warnings: '' })
@@ -67,6 +69,11 @@ test.each([
   ['{module: 2}, {module: 1}', { quiz: { omittedQuestions: [2, 3], clicks: 5 } }],
   ['{module: 2, only: push}', { push: { omittedPredictions: ['reach'] } }],
   ['{module: 2, only: predict}', { predict: { revealsAnswer: true } }],
+  ['{module: 2, only: predict}, {module: 2, only: [predict, push]}', { predict: { revealsAnswer: true } }],
+  [
+    '{module: 2, only: [predict, push]}, {module: 2, only: push}',
+    { push: { earlierVotes: [{ id: 'reach', round: 1 }] } },
+  ],
 ])('%s asks and answers only what it shows', (steps, changes) => {
   expect(plan(steps).changes).toEqual(changes)
 })

@@ -81,12 +81,25 @@ test.each([
 
 test('a link to a slide keeps the presenter view open', async () => {
   const { router, route } = await open('/presenter/a/star')
-  const { followLinksInPresenterView } = await import('../../../../slides/theme/deck/slide-addresses.ts')
-  followLinksInPresenterView(router)
+  const { followLinks } = await import('../../../../slides/theme/deck/slide-addresses.ts')
+  followLinks(router, assembleSlides(course, ''))
   document.body.innerHTML = '<a href="#/b/poll"><b>Pull</b></a>'
   document.querySelector('b').click()
   await settle()
   expect(route.value.fullPath).toBe('/presenter/b/pull')
+})
+
+test.each([
+  ['b/poll', 'b/push-2', 'b/pull-2'],
+  ['b/pull', 'a/star', 'b/pull'],
+  ['b/pull-2', 'b/push', 'b/pull-2'],
+  ['4', 'b/push-2', 'b/pull'],
+])('if a module is repeated, a link to %s on %s leads to %s', async (no, from, expected) => {
+  const { findLinked } = await import('../../../../slides/theme/deck/slide-addresses.ts')
+  const once = assembleSlides(course, '')
+  const slides = [...once, ...once.slice(2).map((slide) => ({ ...slide, id: `${slide.id}-2`, round: 2 }))]
+  const origin = slides.find(({ id }) => id === from)
+  expect(findLinked({ params: { no }, query: {} }, origin, slides).id).toBe(expected)
 })
 
 test.each([
