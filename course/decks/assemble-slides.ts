@@ -5,6 +5,7 @@
 import { fullAliases, fullId, idList, uniqueIds, type DeckSlide, type Frontmatter } from './slide-ids.ts'
 import {
   idInRound,
+  labLabel,
   type OwnSlide,
   type SlideChanges,
   type SlideOverrides,
@@ -75,7 +76,7 @@ function assembleWorkshop(course: readonly DeckSlide[], { title, agenda, overrid
     const { notesHtml } = step
     if ('lab' in step) {
       const isFirstLab = agenda.findIndex((each) => 'lab' in each) === index
-      const title = `Lab ${step.lab}`
+      const title = labLabel(step)
       const lab = { ...courseSlide('timer'), id: `lab/${step.lab}`, title, minutes: step.minutes, notesHtml }
       return isFirstLab ? [courseSlide('setup'), lab] : [lab]
     }

@@ -71,6 +71,7 @@ export interface OwnSlidesStep {
 
 export interface LabStep extends Pick<SlideOverrides, 'notesHtml'> {
   readonly lab: string
+  readonly title: string
   /** The time that participants get for the lab. */
   readonly minutes: number
 }
@@ -122,6 +123,9 @@ export function idInRound(id: string, frontmatter: Pick<ModuleStep, 'round'> & S
   const { round = 1 } = frontmatter.earlierVotes?.find((vote) => vote.id === id) ?? frontmatter
   return round === 1 ? id : `${id} #${round}`
 }
+
+/** Names a lab's step on the agenda and in lists of slides. */
+export const labLabel = ({ title }: LabStep): string => `${title} (lab)`
 
 export function hasLab({ agenda }: Workshop, id: string): boolean {
   return agenda.some((step) => 'lab' in step && step.lab === id)

@@ -41,7 +41,6 @@ export const strings = {
     ...room.room,
   },
   agenda: {
-    lab: (lab: string) => `Lab ${lab}`,
     pause: 'Break',
     subtitle: 'From Peerlab, a course on peer-to-peer networks',
     logo: "The organizer's logo",

@@ -113,9 +113,9 @@ function readAgenda(steps: readonly PlanStep[], context: PlanContext): Step[] {
       return { ...overrides, breakMinutes: step.break.minutes(), title: step.title?.text() }
     }
     if (step.lab !== undefined) {
-      const { id, minutes } = findLab(step.lab)
+      const { id, title, minutes } = findLab(step.lab)
       const fields = { notes: step.notes, minutes: step.minutes, ...fieldsFor(`lab/${id}`, courseSlides, step) }
-      return { lab: id, minutes, ...collectOverrides(fields, `lab/${id}`, includedAt, context) }
+      return { lab: id, title, minutes, ...collectOverrides(fields, `lab/${id}`, includedAt, context) }
     }
     if (step.questions !== undefined) {
       const deck = uniqueName('questions')

@@ -1,6 +1,7 @@
 import { defaultMinutes, assembleSlides } from '../../../course/decks/assemble-slides.ts'
 import { fullId, type DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { formatClock, formatStart, timetable, type TimetableEntry } from '../../../course/decks/timetable.ts'
+import { labLabel } from '../../../course/decks/workshops.ts'
 import { fullLine, safeLine } from '../../../shared/safe-text.ts'
 import type { Context } from '../../shared/context.ts'
 import { columns, formatCount } from '../../shared/format.ts'
@@ -85,7 +86,7 @@ function warnAboutPresses({ err }: Context, { slides }: Presentation): void {
 function activityOf({ step }: TimetableEntry, index: number): string {
   if (step === undefined) return index === 0 ? 'Opening' : 'Closing'
   if ('module' in step) return step.title ?? `Module ${step.module}`
-  return 'lab' in step ? `Lab ${step.lab}` : (step.title ?? 'Break')
+  return 'lab' in step ? labLabel(step) : (step.title ?? 'Break')
 }
 
 export function warnAboutPlan({ err }: Context, { plan, slides }: Presentation): void {

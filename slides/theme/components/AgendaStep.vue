@@ -12,7 +12,6 @@ import type { Step } from '../../../course/decks/workshops.ts'
 import { formatClock } from '../../../course/decks/timetable.ts'
 import NodeJourney from '../../../ui/figures/journey/NodeJourney.vue'
 import ProgressScreen from '../../../ui/labs/board/ProgressScreen.vue'
-import { titleOfLab } from '../../../ui/labs/labs.ts'
 import { useSlide } from '../../../ui/page/host.ts'
 import { polls, quickPolls } from '../../../ui/room/polls.ts'
 import { room } from '../../../ui/room/room-state.ts'
@@ -42,12 +41,7 @@ const minutes = computed(() => {
   if (step.value === undefined) return 0
   return 'lab' in step.value ? step.value.minutes : 'breakMinutes' in step.value ? step.value.breakMinutes : 0
 })
-const breakTitle = computed(() => (step.value !== undefined && 'title' in step.value ? step.value.title : undefined))
-const title = computed(() =>
-  lab.value === undefined
-    ? (breakTitle.value ?? strings.agenda.pause)
-    : (titleOfLab(lab.value) ?? strings.agenda.lab(lab.value)),
-)
+const title = computed(() => step.value?.title ?? strings.agenda.pause)
 
 const { endTimeMs, secondsLeft, start, adjust } = useAgendaTimer(() => $page.value)
 const clock = computed(() => formatClock(secondsLeft.value ?? Math.ceil(minutes.value * 60)))

@@ -7,7 +7,6 @@ import { useSlide } from '../../../ui/page/host.ts'
 import Poll from '../../../ui/votes/Poll.vue'
 import Predict from '../../../ui/votes/Predict.vue'
 import FitContent from './FitContent.vue'
-import WorkshopLogo from './WorkshopLogo.vue'
 
 const DrawnNetwork = defineAsyncComponent(() => import('../../../ui/drawing/DrawnNetwork.vue'))
 const components: Record<OwnComponent['name'], Component> = { Demo, DrawnNetwork, Poll, Predict }
@@ -24,19 +23,9 @@ const own = useSlide().frontmatter['own'] as OwnSlide | undefined
     <div v-if="own" class="own-content" v-html="own.html" />
     <slot v-else />
   </FitContent>
-  <WorkshopLogo class="own-logo" />
 </template>
 
 <style scoped>
-/* The logo fits in the slide's bottom margin, so it takes no room from the content. */
-.workshop-logo.own-logo {
-  position: absolute;
-  right: 52px;
-  bottom: 6px;
-  height: 40px;
-  padding: 4px;
-}
-
 .own-slide {
   height: 100%;
 }

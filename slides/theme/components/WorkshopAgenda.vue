@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { directionOf } from '../../../shared/text-direction.ts'
 import { formatStart, timetable, type TimetableEntry } from '../../../course/decks/timetable.ts'
+import { labLabel } from '../../../course/decks/workshops.ts'
 import { courseModules } from '../../modules.ts'
-import { titleOfLab } from '../../../ui/labs/labs.ts'
 import { shownSlides } from '../deck/select-slides.ts'
 import { workshop } from '../../../ui/room/workshop.ts'
 import { isSelfPaced } from '../../../ui/votes/own-guesses.ts'
@@ -22,7 +22,7 @@ const maxRowsPerColumn = 8
 const columnCount = Math.min(3, Math.ceil(rows.length / maxRowsPerColumn))
 
 function describe({ step, slides }: TimetableEntry): { kind: string; title: string; detail?: string | undefined } {
-  if ('lab' in step!) return { kind: 'lab', title: strings.agenda.lab(step.lab), detail: titleOfLab(step.lab) }
+  if ('lab' in step!) return { kind: 'lab', title: labLabel(step) }
   if ('breakMinutes' in step!) return { kind: 'break', title: step.title ?? strings.agenda.pause }
   if ('slides' in step!) return { kind: 'talk', title: step.title }
   if (step!.title !== undefined) return { kind: 'talk', title: step!.title }

@@ -17,7 +17,7 @@ const tasks = [
 ]
 const agenda = [
   { module: '03-gossip' },
-  { lab: 'gossip', minutes: 30 },
+  { lab: 'gossip', title: 'Rumors', minutes: 30 },
   { breakMinutes: 10, title: 'Coffee' },
   { module: '03-gossip' },
 ]
@@ -94,7 +94,7 @@ test('the agenda gives each step its time, and marks a module that continues', a
   const { page } = await open('WorkshopAgenda')
   expect(textsOf(page, 'li')).toEqual([
     '9:05 Gossip How fast? 20 min',
-    '9:25 Lab gossip Rumors 30 min',
+    '9:25 Rumors (lab) 30 min',
     '9:55 Coffee 10 min',
     '10:05 Gossip continued 15 min',
   ])
@@ -107,7 +107,7 @@ test("a self-paced visitor's agenda has no times", async () => {
   const { isSelfPaced } = await import('../../../../ui/votes/own-guesses.ts')
   isSelfPaced.value = true
   await settle()
-  expect(textsOf(page, 'li')).toEqual(['1 Gossip How fast?', '2 Lab gossip Rumors', '3 Coffee', '4 Gossip continued'])
+  expect(textsOf(page, 'li')).toEqual(['1 Gossip How fast?', '2 Rumors (lab)', '3 Coffee', '4 Gossip continued'])
   expect(page.find('.agenda-bar').exists()).toBe(false)
 })
 

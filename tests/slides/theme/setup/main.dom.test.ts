@@ -38,7 +38,7 @@ const plan: Workshop = {
   agenda: [
     { module: '07-nat', slideIds: ['relay', 'quiz'], changes: { quiz: { clicks: 2 } } },
     { breakMinutes: 10 },
-    { lab: '07-nat', minutes: 30 },
+    { lab: '07-nat', title: 'Punch', minutes: 30 },
     { title: 'Us', slides: [ownSlide] },
   ],
 }
@@ -113,7 +113,7 @@ test("a plan's notes replace the deck's, and lose the sentences about skipped sl
 
 test('a workshop renumbers its slides from 1, and adapts their titles, clicks, and notes', async () => {
   const { slides } = await startDecks({ workshop: plan })
-  const titles = ['Meetup', 'agenda', 'Relay', 'Quiz', 'Break', 'Setup', 'Lab 07-nat', 'Team', 'end']
+  const titles = ['Meetup', 'agenda', 'Relay', 'Quiz', 'Break', 'Setup', 'Punch (lab)', 'Team', 'end']
   expect(slides).toMatchObject(titles.map((title, i) => ({ no: i + 1, meta: { slide: { no: i + 1, title } } })))
   expect(slides.map(({ meta }) => meta.clicks)).toEqual([6, 6, 6, 2, 6, 6, 6, 6, 6])
   expect(slides.slice(2, -1).map(({ meta }) => meta.slide.frontmatter)).toMatchObject([
