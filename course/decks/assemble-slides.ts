@@ -72,6 +72,7 @@ function assembleWorkshop(course: readonly DeckSlide[], { title, agenda, overrid
         title: own.title,
         minutes: own.minutes,
         own,
+        changes: own.clicks ? { clicks: own.clicks } : undefined,
       }))
     const { notesHtml } = step
     if ('lab' in step) {

@@ -89,6 +89,8 @@ export interface OwnSlide {
   readonly title: string
   readonly minutes: number
   readonly html: string
+  /** The number of clicks that reveal the elements of `html` that have a `data-click`. */
+  readonly clicks?: number
   readonly component?: OwnComponent | undefined
   /** The part of the slide that follows the component. */
   readonly htmlBelow?: string

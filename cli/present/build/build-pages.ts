@@ -5,7 +5,7 @@ import type { Context } from '../../shared/context.ts'
 import { addedModules, courseContents, isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { isInstalled } from '../../shared/project.ts'
-import { resolvePresentation } from '../plan/presentation.ts'
+import { loadPresentation } from '../plan/presentation.ts'
 import { addPlan } from './add-plans.ts'
 import { slidesPage } from './page-script/urls.ts'
 import { publishSite, type SiteOptions } from './publish-site.ts'
@@ -29,7 +29,7 @@ export async function buildPages(
 ): Promise<void> {
   const siteDir = resolve(out)
   checkOutputDir(siteDir)
-  const page = plan === undefined ? undefined : resolvePresentation(undefined, plan).page
+  const page = plan === undefined ? undefined : (await loadPresentation(undefined, plan)).page
   const addExtras = (dir: string): void => {
     if (page !== undefined) addPlan(dir, page.head(withNotes), page.files)
     addApiFallback(dir)

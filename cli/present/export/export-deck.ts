@@ -9,7 +9,7 @@ import { presentableDecks, resolveDeck, type Deck } from '../start/decks.ts'
 import { findFreePort } from '../start/ports.ts'
 import { withStageServer } from '../start/serve-stage.ts'
 import { parseSiteUrl } from '../start/share.ts'
-import { resolvePresentation } from '../plan/presentation.ts'
+import { loadPresentation } from '../plan/presentation.ts'
 import { OutputFile } from '../../shared/output-file.ts'
 import { printSlides, type PrintOptions, type PrintedDeck } from './print-slides.ts'
 
@@ -36,7 +36,7 @@ export async function exportDeck(context: Context, request: ExportRequest, serve
   const { module, output, plan, ...options } = request
   const siteUrl = request.siteUrl === undefined ? undefined : parseSiteUrl(request.siteUrl)
   const defaultFileName = ({ id }: Deck): string => `peerlab-${id}.pdf`
-  const { plan: workshop, page, added } = plan === undefined ? {} : resolvePresentation(module, plan)
+  const { plan: workshop, page, added } = plan === undefined ? {} : await loadPresentation(module, plan)
   const targets =
     module === undefined && workshop === undefined
       ? presentableDecks(context).map((deck) => ({ deck, path: join(output ?? '.', defaultFileName(deck)) }))

@@ -14,7 +14,7 @@ export function markDirections(tokens: readonly Token[]): void {
   }
 }
 
-function topLevelBlocks(tokens: readonly Token[]): readonly (readonly Token[])[] {
+export function topLevelBlocks(tokens: readonly Token[]): readonly (readonly Token[])[] {
   const blocks: Token[][] = []
   for (const token of tokens) {
     if (token.level === 0 && token.nesting !== -1) blocks.push([])

@@ -1,5 +1,5 @@
 /** Checks a `<Demo>` without running it, for a plan's slides and for `module check`. */
-import { globSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { checkParameters, scenarios, type RunSpec, type Scenario } from '@peerlab/engine'
 import * as v from 'valibot'
@@ -8,7 +8,7 @@ import { placeholderPattern } from '../../../recording/beats.ts'
 import { findBeatProblem, type Storyboard } from '../../../recording/check-beats.ts'
 import { findControlProblem, type Control } from '../../../recording/controls.ts'
 import { readText } from '../../../shared/read-text.ts'
-import { projectRoot } from '../../shared/project.ts'
+import { courseContents } from '../../shared/course-contents.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { readConstant } from './literals.ts'
 
@@ -28,11 +28,10 @@ interface DemoProps extends Partial<Storyboard> {
 export function findDemoProblem(props: DemoProps): string | undefined {
   const { scenario: id = '', seed = 1, set = {}, actions = [], controls = [], headline = [], costs = [], beats } = props
   const scenario = scenarios.find((each) => each.id === id)
-  if (scenario === undefined)
-    return `There's no built-in scenario "${id}".${didYouMean(
-      id,
-      scenarios.map((each) => each.id),
-    )}`
+  if (scenario === undefined) {
+    const known = [...scenarios, ...courseContents().scenarios].map((each) => each.id)
+    return `Unknown scenario "${id}".${didYouMean(id, known)}`
+  }
   const idle = beats ? undefined : ['intro', 'results', 'arrange', 'chart'].find((name) => name in props)
   if (idle !== undefined) return `"${idle}" has no effect without beats. Add :beats, or remove it.`
   const initial = { scenario: id, seed: Number(seed), parameters: set, actions }
@@ -83,7 +82,7 @@ function findChangeProblem(scenario: Scenario, change: DemoProps | null, beat: n
   }
 }
 
-/** Describes the first view that the demo's built-in scenario doesn't have. */
+/** Describes the first view that the demo's scenario doesn't have. */
 export function findViewProblem({ scenario = '', view, beats = [] }: DemoProps): string | undefined {
   const used = [view, ...beats.map((beat) => beat.view)].filter((id) => id !== undefined)
   return used.length === 0 ? undefined : findUnknown('view', used, viewIdsOf(scenario))
@@ -91,8 +90,9 @@ export function findViewProblem({ scenario = '', view, beats = [] }: DemoProps):
 
 /** Views are Vue components, which Node can't import, so we read their ids from the source. */
 function viewIdsOf(scenario: string): readonly string[] {
-  for (const file of globSync('slides/*/views/index.ts', { cwd: projectRoot })) {
-    const source = readText(join(projectRoot, file))
+  const files = courseContents().modules.map(({ id, root }) => join(root, 'slides', id, 'views', 'index.ts'))
+  for (const file of files.filter(existsSync)) {
+    const source = readText(file)
     const views = (readConstant(source, 'views') as Record<string, readonly { id?: unknown }[]>)[scenario]
     if (views === undefined) continue
     const ids = [views].flat().map(({ id }) => id)

@@ -6,6 +6,7 @@ import { didYouMean } from '../../shared/suggest.ts'
 import { attributeOf, findTags, lineAt, type Attribute, type ComponentTag } from '../../../shared/component-tags.ts'
 import { findDemoProblem, findViewProblem } from './demo-problems.ts'
 import { isLiteral, itemOffsets, parseLiteral } from './literals.ts'
+import { findUnloadedScenario } from './module-demos.ts'
 import { inlineMath } from '../../../course/decks/markdown-math.ts'
 import { blank, type Excerpt } from './render-markdown.ts'
 import { errorAt, quote } from '../../shared/yaml-file.ts'
@@ -91,7 +92,9 @@ export function extractComponent({ path, text: source, line }: Excerpt): {
     const problem = written ? `Invalid value ${quote(written.text)} for "${prop}".` : `<${name}> needs "${prop}".`
     throw fail((written ?? tag).start, problem, `Write it as ${example}.`)
   }
-  if (name === 'Demo') assertValidDemo(tag, props, fail)
+  // A module's scenario is checked once `loadPresentation` has loaded it.
+  if (name === 'Demo' && findUnloadedScenario(props['scenario'] as string) === undefined)
+    assertValidDemo(tag, props, fail)
   if (name === 'DrawnNetwork') assertValidDrawing(tag, props['link'] as string, fail)
   const { answer = 0, options: texts } = props as { answer?: number; options?: readonly string[] }
   if (texts !== undefined && answer >= texts.length)

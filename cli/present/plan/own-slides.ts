@@ -5,6 +5,7 @@ import { slugOf, uniqueIds } from '../../../course/decks/slide-ids.ts'
 import type { OwnComponent, OwnSlide } from '../../../course/decks/workshops.ts'
 import { fileKinds, structureLimits } from '../../../shared/file-limits.ts'
 import type { PlanNotes } from './check-references.ts'
+import type { OwnDemo } from './module-demos.ts'
 import { extractComponent } from './own-component.ts'
 import type { Fail, PlanFiles } from './plan-files.ts'
 import { renderMarkdown } from './render-markdown.ts'
@@ -14,6 +15,7 @@ import { errorAt, parseYaml, quote, quotePath } from '../../shared/yaml-file.ts'
 export interface OwnDeck {
   readonly slides: readonly OwnSlide[]
   readonly notes: readonly PlanNotes[]
+  readonly demos: readonly OwnDemo[]
 }
 
 export interface OwnSlidesOptions {
@@ -37,13 +39,27 @@ export function readOwnSlides(
   const fileName = slugOf(parse(path).name) || 'slides'
   const name = uniqueName(fileName)
   const uniqueId = uniqueIds()
-  const slides = sources.map((source): OwnSlide => {
+  const demos = new Map<number, OwnDemo>()
+  const slides = sources.map((source, index): OwnSlide => {
     const frontmatter = parseYaml(path, source.frontmatter, source.line)
     const fields = frontmatter.isEmpty ? {} : frontmatter.fields(['id', 'title', 'minutes'], 'For example: minutes: 2')
     assertNoStrayFrontmatter(path, source)
     const content = { path, text: source.content, line: source.contentLine }
-    const { component, line, rest } = extractComponent(content)
-    const { heading, ...rendered } = renderMarkdown({ ...content, text: rest, deck: name }, files, line)
+    const { component, line = Infinity, rest } = extractComponent(content)
+    const { heading, ...rendered } = renderMarkdown({ ...content, text: rest, deck: name }, files, {
+      splitLine: line,
+      hasClicks: true,
+    })
+    const componentLine = content.line + line - 1
+    if (component !== undefined && rendered.clicks > 0)
+      throw errorAt(
+        path,
+        componentLine,
+        `A slide can't have both clicks and a <${component.name}>.`,
+        'Move one of them to a slide of its own.',
+      )
+    if (component?.name === 'Demo')
+      demos.set(index, { scenario: component.props['scenario'] as string, path, line: componentLine })
     const title = fields.title?.text() ?? heading ?? parse(path).name
     const wantedId = slugOf(fields.id?.text() ?? title.replace(/[\u2066\u2069]/g, '')) || 'slide'
     const id = uniqueId(wantedId)
@@ -61,6 +77,7 @@ export function readOwnSlides(
   const isShown = (index: number): boolean => !skippedIds.includes(slides[index]!.id.replace(name, fileName))
   return {
     slides: slides.filter((_, i) => isShown(i)),
+    demos: [...demos].flatMap(([i, demo]) => (isShown(i) ? demo : [])),
     notes: sources
       .filter((_, i) => isShown(i))
       .map(({ notes, notesLine }) => ({ path, text: notes, line: notesLine, deck: name })),

@@ -28,6 +28,19 @@ export interface Presentation {
 }
 
 /** Resolves a command's module argument and `--plan`. Call it before any slow work, so that errors appear at once. */
+export async function loadPresentation(
+  module: string | undefined,
+  planName: string | undefined,
+): Promise<Presentation> {
+  const presentation = resolvePresentation(module, planName)
+  const files = presentation.plan?.scenarioFiles ?? []
+  if (files.length === 0) return presentation
+  const { loadScenarioIfNeeded } = await import('../../simulate/scenarios/custom-scenario.ts')
+  for (const file of files) await loadScenarioIfNeeded(file)
+  return resolvePresentation(module, planName)
+}
+
+/** Like {@link loadPresentation}, but runs no module's code, so it can't check a demo of a module's scenario. */
 export function resolvePresentation(module: string | undefined, planName: string | undefined): Presentation {
   const deck = resolveDeck(module)
   const location = planName === undefined ? undefined : findPlan(planName)

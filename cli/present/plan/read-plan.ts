@@ -5,6 +5,7 @@ import { UsageError } from '../../shared/failure.ts'
 import { checkReferences, type PlanNotes } from './check-references.ts'
 import { fieldsFor, type CourseSlideEntry } from './course-slides.ts'
 import { findLab, findModule, moduleIds } from './find-id.ts'
+import { scenarioFilesFor, type OwnDemo } from './module-demos.ts'
 import { resolveModuleSteps } from './module-steps.ts'
 import { readOwnSlides } from './own-slides.ts'
 import { pathFrom, PlanFiles } from './plan-files.ts'
@@ -23,6 +24,8 @@ export interface Plan {
   /** True if the time slot is that of an included plan. */
   readonly inheritsMinutes: boolean
   readonly files: PlanFiles
+  /** The modules' scenarios that the plan's own demos play, but that aren't loaded, so those demos are unchecked. */
+  readonly scenarioFiles: readonly string[]
   /** Each one names the file and line, and has its fix on a second line. */
   readonly warnings: readonly string[]
 }
@@ -33,7 +36,7 @@ export function readPlan(path: string, course: readonly DeckSlide[]): Plan {
   const reading: SourceContext = { course, files, warnings: [] }
   const { fields, steps, courseSlides } = readPlanSource(path, reading, (problem, fix) => new UsageError(problem, fix))
   const { title, name, logo, starts, minutes } = fields
-  const context: PlanContext = { ...reading, path, courseSlides, notes: [] }
+  const context: PlanContext = { ...reading, path, courseSlides, notes: [], demos: [] }
   const workshop = {
     title: title?.text() ?? 'Peerlab',
     name: name?.text(),
@@ -44,7 +47,8 @@ export function readPlan(path: string, course: readonly DeckSlide[]): Plan {
   }
   const warnings = [...context.warnings, ...checkNotes(workshop, context), ...checkPlanLinks(workshop, context)]
   const inheritsMinutes = minutes !== undefined && minutes.path !== path
-  return { workshop, minutes: minutes?.minutes(7 * 24 * 60), inheritsMinutes, files, warnings }
+  const scenarioFiles = scenarioFilesFor(context.demos, workshop.agenda)
+  return { workshop, minutes: minutes?.minutes(7 * 24 * 60), inheritsMinutes, files, scenarioFiles, warnings }
 }
 
 function readLogo(logo: YamlValue, files: PlanFiles): string {
@@ -62,6 +66,7 @@ interface PlanContext extends SourceContext {
   readonly courseSlides: readonly CourseSlideEntry[]
   /** The notes that have been read so far. Their references can only be checked once every slide is known. */
   readonly notes: PlanNotes[]
+  readonly demos: OwnDemo[]
 }
 
 function collectOverrides(
@@ -126,6 +131,7 @@ function readAgenda(steps: readonly PlanStep[], context: PlanContext): Step[] {
     const fail = file.error.bind(file)
     const deck = readOwnSlides(pathFrom(file.path, file.text()), { files, fail, uniqueName, skippedIds })
     notes.push(...deck.notes)
+    context.demos.push(...deck.demos)
     return { title: step.title?.text() ?? deck.slides[0]!.title, slides: deck.slides }
   })
 }

@@ -4,6 +4,7 @@ import MarkdownIt, { type Token } from 'markdown-it'
 import { lineAt } from '../../../shared/component-tags.ts'
 import { directionOf } from '../../../shared/text-direction.ts'
 import { markDirections } from './block-directions.ts'
+import { clicksFix, clickTokens, markClicks } from './click-steps.ts'
 import { highlightCode } from './highlight-code.ts'
 import { inlineMath, mathTokens } from '../../../course/decks/markdown-math.ts'
 import { resolveLink } from './plan-links.ts'
@@ -18,20 +19,21 @@ export interface Excerpt {
 }
 
 /** Raw HTML is off, because plans get shared and a script on a slide would run with the presenter's permissions. */
-const markdown = new MarkdownIt({ html: false, linkify: true }).use(mathTokens)
+const markdown = new MarkdownIt({ html: false, linkify: true }).use(mathTokens).use(clickTokens)
 markdown.linkify.set({ fuzzyEmail: false })
 const { escapeHtml } = markdown.utils
 /** Only tells comments from code. With HTML on, a stray backtick can't turn the comment below it into code. */
 const commentParser = new MarkdownIt({ html: true })
 
 const htmlFix =
-  'Use Markdown, <Demo>, <DrawnNetwork>, <Poll>, or <Predict>, or put the text in backticks. For more, write a module: npx peerlab module new <name>'
+  'Use Markdown, <v-clicks>, <Demo>, <DrawnNetwork>, <Poll>, or <Predict>, or put the text in backticks. For more, write a module: npx peerlab module new <name>'
 
 const formulaFix = 'Write a formula as $x^2$ or $$ x^2 $$, and a dollar sign as \\$.'
 
 /** Within a line, we only look for obvious markup, so that text such as Vec<T> stays text. */
 const unsupported: readonly (readonly [syntax: RegExp, fix: string])[] = [
   [/<(?:video|audio|SlidevVideo|Youtube)\s.*|^<video>.*/im, videoFix],
+  [/<\/?v-?clicks?(?:\s[^<>]*)?>|<\w+ [^<>]*\bv-click\b[^<>]*>/i, clicksFix],
   [/^<\/?[a-z][\w-]*(?=[\s/>]|$).*/im, htmlFix],
   [
     /<\/(?:a|b|i|u|em|strong|small|span|div|kbd|mark|sub|sup|code|font|center|del|s|p|v-[\w-]+|[A-Z]\w+)>|<(?:br|img)\b[^>]*>|<\w[^<>:]*\/>/,
@@ -52,13 +54,14 @@ const unsupported: readonly (readonly [syntax: RegExp, fix: string])[] = [
 /**
  * @param excerpt its `deck` is the one in which a link such as `#appendix` looks for the slide
  * @param splitLine the line of the excerpt, counting from 1, at which `htmlBelow` begins
+ * @param hasClicks whether the excerpt can use `<v-clicks>`, which notes and titles can't
  */
 export function renderMarkdown(
   { path, text, line: firstLine, deck }: Excerpt & { readonly deck?: string },
   files: PlanFiles,
-  splitLine = Infinity,
-): { html: string; htmlBelow: string; heading: string | undefined } {
-  const tokens = markdown.parse(withoutComments(text), {})
+  { splitLine = Infinity, hasClicks = false } = {},
+): { html: string; htmlBelow: string; heading: string | undefined; clicks: number } {
+  const tokens = markdown.parse(withoutComments(text), { hasClicks })
   const headingToken = tokens.find((_, i) => tokens[i - 1]?.type === 'heading_open')
   const heading = plainText(headingToken?.children ?? []) || undefined
   let line = firstLine
@@ -84,11 +87,12 @@ export function renderMarkdown(
     if (source !== undefined && !/^(?:https?|data):/i.test(source))
       token.attrSet('src', files.image(pathFrom(path, markdown.utils.lib.mdurl.decode(source, '')), fail))
   }
+  const clicks = markClicks(tokens, ({ map }, problem, fix) => errorAt(path, firstLine + map![0], problem, fix))
   markDirections(tokens)
   const split = tokens.findIndex(({ level, map }) => level === 0 && map !== null && map[0] >= splitLine)
   const below = split === -1 ? [] : tokens.splice(split)
   const render = (part: Token[]): string => markdown.renderer.render(part, markdown.options, {})
-  return { html: render(tokens), htmlBelow: render(below), heading }
+  return { html: render(tokens), htmlBelow: render(below), heading, clicks }
 }
 
 /** Renders a title, in which a leading `1.` or `-` doesn't start a list. Also returns it as plain text. */

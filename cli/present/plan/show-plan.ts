@@ -7,7 +7,7 @@ import type { Context } from '../../shared/context.ts'
 import { columns, formatCount } from '../../shared/format.ts'
 import { resolveDeck } from '../start/decks.ts'
 import { builtInPlans, mainPlanIds } from './find-plan.ts'
-import { resolvePresentation, type Presentation } from './presentation.ts'
+import { loadPresentation, type Presentation } from './presentation.ts'
 import { readCourse } from './read-course.ts'
 import { readPlan } from './read-plan.ts'
 import { findUndefinedTerms } from './undefined-terms.ts'
@@ -28,9 +28,9 @@ export function listPlans({ out }: Context): void {
 }
 
 /** `peerlab plan show`: validates a plan and prints its slides and its timetable. */
-export function showPlan(context: Context, name: string): void {
+export async function showPlan(context: Context, name: string): Promise<void> {
   const { out } = context
-  const presentation = resolvePresentation(undefined, name)
+  const presentation = await loadPresentation(undefined, name)
   const { slides, plan } = presentation
   const { workshop } = plan!
   const rows = timetable(workshop, slides).map((entry, index) => {

@@ -10,7 +10,7 @@ import { workspaceRoot } from '../../shared/project.ts'
 import { getOrCreateKey } from '../../node/data-dir.ts'
 import { choosePort, probePreferredPort } from '../start/choose-port.ts'
 import { withStageServer } from '../start/serve-stage.ts'
-import { resolvePresentation } from '../plan/presentation.ts'
+import { loadPresentation } from '../plan/presentation.ts'
 import { maxBots, startBots } from './node-bots.ts'
 import { SimulatedParticipant } from './participant.ts'
 import type { RehearseRequest } from './rehearse.ts'
@@ -29,7 +29,7 @@ export interface RoomRequest extends RehearseRequest {
 export async function rehearseRoom(context: Context, request: RoomRequest): Promise<void> {
   const { audience, module, plan, port: requestedPort } = request
   const count = parseParticipantCount(audience)
-  const { deck, shows, page: presentationPage, added } = resolvePresentation(module, plan)
+  const { deck, shows, page: presentationPage, added } = await loadPresentation(module, plan)
   const preferred = await probePreferredPort(requestedPort)
   if (preferred.deck !== undefined) {
     const stopped = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM'), once(process, 'SIGHUP')])

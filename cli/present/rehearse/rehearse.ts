@@ -5,7 +5,7 @@ import { columns, formatNumber } from '../../shared/format.ts'
 import { defaultPort } from '../start/choose-port.ts'
 import { findFreePort } from '../start/ports.ts'
 import { withStageServer } from '../start/serve-stage.ts'
-import { resolvePresentation } from '../plan/presentation.ts'
+import { loadPresentation } from '../plan/presentation.ts'
 import { countSlides, playSlide, type PlayedSlide } from './play-slide.ts'
 
 export interface RehearseRequest {
@@ -20,7 +20,7 @@ const slowStartMs = 3000
 
 /** `peerlab rehearse`: opens every slide, plays every demo, and reports the ones that are slow or broken. */
 export async function rehearse(context: Context, { module, plan }: RehearseRequest): Promise<void> {
-  const { deck, shows, page: presentationPage, added } = resolvePresentation(module, plan)
+  const { deck, shows, page: presentationPage, added } = await loadPresentation(module, plan)
   const browser = await launchBrowser()
   // Leave the default port free for a presentation.
   const port = await findFreePort(defaultPort + 1)

@@ -14,7 +14,7 @@ import { openInBrowser } from '../../shared/browser/open-browser.ts'
 import { choosePort, probePreferredPort, retryIfPortTaken } from './choose-port.ts'
 import { presentableDecks } from './decks.ts'
 import { offerLecture } from './offer-lecture.ts'
-import { brandingOf, resolvePresentation, type Presentation } from '../plan/presentation.ts'
+import { brandingOf, loadPresentation, type Presentation } from '../plan/presentation.ts'
 import { warnAboutPlan } from '../plan/show-plan.ts'
 import { markPresented, openSession, wasPresentedLast } from '../room/saved-room.ts'
 import { servedWorkspace } from './running-server.ts'
@@ -58,7 +58,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
   const { answers, note: answersNote } = chooseAnswers(
     request.share === true ? request.answers : (request.answers ?? true),
   )
-  const presentation = resolvePresentation(module, plan)
+  const presentation = await loadPresentation(module, plan)
   const { deck, plan: workshop, added } = presentation
   const hasOwnDesign =
     request.share !== true &&

@@ -1,6 +1,6 @@
 <!-- A slide from a presenter's Markdown file. The CLI renders the Markdown, and escapes any HTML in it. -->
 <script setup lang="ts">
-import { defineAsyncComponent, type Component } from 'vue'
+import { defineAsyncComponent, useTemplateRef, watchPostEffect, type Component } from 'vue'
 import type { OwnComponent, OwnSlide } from '../../../course/decks/workshops.ts'
 import Demo from '../../../ui/demo/Demo.vue'
 import { useSlide } from '../../../ui/page/host.ts'
@@ -10,7 +10,15 @@ import FitContent from './FitContent.vue'
 
 const DrawnNetwork = defineAsyncComponent(() => import('../../../ui/drawing/DrawnNetwork.vue'))
 const components: Record<OwnComponent['name'], Component> = { Demo, DrawnNetwork, Poll, Predict }
-const own = useSlide().frontmatter['own'] as OwnSlide | undefined
+const { frontmatter, clicks } = useSlide()
+const own = frontmatter['own'] as OwnSlide | undefined
+
+// An item keeps its space while it's hidden, so that the slide doesn't shrink with each click.
+const content = useTemplateRef('content')
+watchPostEffect(() => {
+  for (const item of content.value?.querySelectorAll<HTMLElement>('[data-click]') ?? [])
+    item.style.visibility = Number(item.dataset['click']) > clicks.value ? 'hidden' : ''
+})
 </script>
 
 <template>
@@ -20,7 +28,7 @@ const own = useSlide().frontmatter['own'] as OwnSlide | undefined
     <FitContent v-if="own.htmlBelow" class="own-text"><div class="own-content" v-html="own.htmlBelow" /></FitContent>
   </div>
   <FitContent v-else class="own-slide">
-    <div v-if="own" class="own-content" v-html="own.html" />
+    <div v-if="own" ref="content" class="own-content" v-html="own.html" />
     <slot v-else />
   </FitContent>
 </template>

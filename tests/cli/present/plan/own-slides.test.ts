@@ -97,6 +97,21 @@ test.each([
   'It`s <!-- hidden -->\nit`s',
 ])('hides the comment in %j', (body) => expect(slideWith(`${body}\n\nEnd`).html).not.toContain('hidden'))
 
+test.each([
+  ['<v-clicks>\n\n- a\n  - b\n- c\n\n</v-clicks>\n\n- d', 'li1 li2'],
+  ['Intro\n<v-clicks>\n1. a\n2. b\n</v-clicks>\nEnd', 'li1 li2'],
+  ['<VClicks depth="2">\n\n- a\n  - b\n    - c\n- d\n\n</VClicks>', 'li1 li2 li3'],
+  ['<v-clicks :every="2">\n\n- a\n- b\n- c\n\n</v-clicks>', 'li1 li1 li2'],
+  ['<v-clicks>\n| a |\n|---|\n| b |\n| c |\n</v-clicks>', 'tr1 tr2'],
+  ['<v-click>\n\nA\n\n- b\n\n</v-click>\n<v-clicks>\n\n```\nc\n```\n\nD\n\n</v-clicks>', 'p1 ul1 div2 p3'],
+])('in %j, the clicks reveal %s', (body, expected) => {
+  const { html, clicks } = slideWith(body)
+  expect(Array.from(html.matchAll(/<(\w+) data-click="(\d+)"/g), ([, tag, click]) => tag + click).join(' ')).toBe(
+    expected,
+  )
+  expect(clicks).toBe(Number(expected.at(-1)))
+})
+
 test('a code block that starts a list item ends before the next slide', () => {
   expect(read('- ```\n  a\n  ```\n\n---\n\n```\nb\n```').slides).toHaveLength(2)
 })

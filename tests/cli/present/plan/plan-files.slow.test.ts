@@ -131,11 +131,11 @@ describe('plan files', () => {
     })
   })
 
-  test("the manual's example fits its time slot", () => {
+  test("the manual's example fits its time slot", async () => {
     const manual = readFileSync(join(projectRoot, 'docs', 'workshop-plans.md'), 'utf8').split('## Write a plan')[1]!
     const [yaml, markdown] = ['yaml', 'md'].map((language) => manual.split(`\`\`\`${language}\n`)[1]!.split('```')[0]!)
     const { context, lines } = recordOutput()
-    showPlan(context, writePlan(yaml!, { 'welcome.md': markdown!, 'logo.svg': '<svg/>', 'network.png': 'png' }))
+    await showPlan(context, writePlan(yaml!, { 'welcome.md': markdown!, 'logo.svg': '<svg/>', 'network.png': 'png' }))
     expect(lines.join('\n')).toMatch(/18:30 +\d+ +1-3 +Opening/)
     expect(lines.at(-1)).toMatch(/^\d+ slides, \d+ minutes$/)
   })
