@@ -3,7 +3,7 @@ import { launchBrowser } from '../../shared/browser/launch-browser.ts'
 import type { Context } from '../../shared/context.ts'
 import { isAdded } from '../../shared/course-contents.ts'
 import { ExecutionError } from '../../shared/failure.ts'
-import { formatCount } from '../../shared/format.ts'
+import { formatArgument, formatCount } from '../../shared/format.ts'
 import { defaultPort } from '../start/choose-port.ts'
 import { presentableDecks, resolveDeck, type Deck } from '../start/decks.ts'
 import { findFreePort } from '../start/ports.ts'
@@ -11,6 +11,7 @@ import { withStageServer } from '../start/serve-stage.ts'
 import { parseSiteUrl } from '../start/share.ts'
 import { loadPresentation } from '../plan/presentation.ts'
 import { OutputFile } from '../../shared/output-file.ts'
+import { StalledError } from './lay-out-slides.ts'
 import { printSlides, type PrintOptions, type PrintedDeck } from './print-slides.ts'
 
 export interface ExportRequest {
@@ -54,7 +55,13 @@ export async function exportDeck(context: Context, request: ExportRequest, serve
       const port = await findFreePort(defaultPort + 1)
       const served = { port, siteUrl, shows: deck.id, page, entry: deck.path, added: isAdded(deck) ? [deck.id] : added }
       let printed: PrintedDeck | undefined
-      await serve(context, served, async (url) => (printed = await printSlides(browser, url, options)))
+      await serve(context, served, async (url) => (printed = await printSlides(browser, url, options))).catch(
+        (error: unknown) => {
+          throw error instanceof StalledError
+            ? new ExecutionError(error.message, stallFix(request, deck, file), error)
+            : error
+        },
+      )
       if (printed === undefined)
         throw new ExecutionError(
           'The export was interrupted before the PDF was written.',
@@ -67,6 +74,18 @@ export async function exportDeck(context: Context, request: ExportRequest, serve
   } finally {
     await browser.close()
   }
+}
+
+/** The commands cover only the deck that stalled, because the ones before it have been written. */
+function stallFix({ plan, siteUrl, withClicks, withNotes }: ExportRequest, deck: Deck, file: OutputFile): string {
+  const subject = plan === undefined ? deck.id : `--plan ${formatArgument(plan)}`
+  const options = [
+    `--out ${formatArgument(file.path)}`,
+    withClicks && '--with-clicks',
+    withNotes && '--with-notes',
+    siteUrl !== undefined && `--site-url ${formatArgument(siteUrl)}`,
+  ].filter(Boolean)
+  return `To inspect the slides, run: npx peerlab start ${subject}\nTo try again, run: npx peerlab export ${subject} ${options.join(' ')}`
 }
 
 function save({ out, err }: Context, file: OutputFile, printed: PrintedDeck, { withNotes }: PrintOptions): void {

@@ -1,19 +1,18 @@
 import type { Browser, Page } from 'playwright-core'
-import { ExecutionError } from '../../shared/failure.ts'
 import {
-  isReadyScript,
+  countWorkerMessagesScript,
+  progressScript,
   stretchTimeoutsScript,
-  printStatusScript,
   waitForPaintScript,
-  type PrintStatus,
+  type PrintProgress,
 } from './page-scripts.ts'
 
 /** The size of a slide and of a PDF page, in CSS pixels. */
 export const slideSize = { width: 1280, height: 720 }
 /** Canvases are rasterized even in a PDF, so we render them at a higher resolution. */
 const deviceScaleFactor = 2
-/** Long enough to run every demo in the course on a slow machine. */
-const renderTimeoutMs = 180_000
+/** Generous, because a page that's mounting its slides, or a simulation that's setting up, reports no progress. */
+const stallTimeoutMs = 180_000
 
 export interface LayOutOptions {
   /** Slide numbers and ranges, such as `7-13,20`. Defaults to all slides. */
@@ -38,23 +37,39 @@ export async function layOutSlides(
   const page = await browser.newPage({ viewport: slideSize, deviceScaleFactor })
   await page.emulateMedia({ media: 'screen', colorScheme, reducedMotion: 'reduce' })
   await page.addInitScript(stretchTimeoutsScript)
-  await load(page, `${stageUrl}?print=${withClicks ? 'clicks' : 'true'}&range=${slides}#/print`)
+  await page.addInitScript(countWorkerMessagesScript)
+  const url = `${stageUrl}?print=${withClicks ? 'clicks' : 'true'}&range=${slides}#/print`
+  await page.goto(url, { waitUntil: 'commit', timeout: stallTimeoutMs })
+  await waitForSlides(page)
   await page.evaluate(waitForPaintScript)
   return page
 }
 
-async function load(page: Page, url: string): Promise<void> {
-  await page.goto(url, { timeout: renderTimeoutMs })
-  try {
-    await page.waitForFunction(isReadyScript, undefined, { polling: 250, timeout: renderTimeoutMs })
-  } catch (error) {
-    throw new ExecutionError(await describeTimeout(page), 'To inspect the slides, run: npx peerlab start', error)
-  }
-}
+/** The export gave up on the slides. Its caller knows which command to suggest. */
+export class StalledError extends Error {}
 
-async function describeTimeout(page: Page): Promise<string> {
-  const { unfinished } = await page.evaluate<PrintStatus>(printStatusScript)
-  const time = `${renderTimeoutMs / 1000} seconds`
-  if (unfinished.length === 0) return `The slides didn't load within ${time}.`
-  return `These slides didn't finish rendering within ${time}: ${unfinished.join(', ')}.`
+/** Waits for as long as the slides make progress, however slow the machine is. */
+async function waitForSlides(page: Page): Promise<void> {
+  let json = ''
+  let progress: Pick<PrintProgress, 'pages' | 'unfinished'> = { pages: 0, unfinished: [] }
+  while (progress.pages === 0 || progress.unfinished.length > 0) {
+    try {
+      const changed = await page.waitForFunction<string>(progressScript(json), undefined, {
+        polling: 250,
+        timeout: stallTimeoutMs,
+      })
+      json = await changed.jsonValue()
+    } catch (error) {
+      if ((error as Error).name !== 'TimeoutError') throw error
+      const { unfinished } = progress
+      const slides =
+        unfinished.length === 0
+          ? 'The slides'
+          : `${unfinished.length === 1 ? 'Slide' : 'Slides'} ${unfinished.join(', ')}`
+      throw new StalledError(`${slides} made no progress for ${stallTimeoutMs / 1000} seconds.`, { cause: error })
+    }
+    progress = JSON.parse(json) as PrintProgress
+    // A running simulation changes the count all the time, and polling without a pause would slow it down.
+    if (progress.unfinished.length > 0) await page.waitForTimeout(250)
+  }
 }

@@ -33,8 +33,30 @@ export const printStatusScript = `(() => {
   }
 })()`
 
-/** Evaluates to true once every slide is ready to print. */
-export const isReadyScript = `(({ pages, unfinished }) => pages > 0 && unfinished.length === 0)(${printStatusScript})`
+/** Changes for as long as any slide is making progress. */
+export interface PrintProgress extends Pick<PrintStatus, 'pages' | 'unfinished'> {
+  readonly loaded: number
+  /** A simulation reports to the page after each slice of its events. */
+  readonly workerMessages: number
+}
+
+/** Evaluates to a `PrintProgress` as JSON, or to false if that's the same as `previous`. */
+export const progressScript = (previous: string): string => `(({ pages, unfinished }) => {
+  const loaded = document.querySelectorAll('.slidev-layout').length
+  const progress = JSON.stringify({ pages, unfinished, loaded, workerMessages: window.workerMessages })
+  return progress !== ${JSON.stringify(previous)} && progress
+})(${printStatusScript})`
+
+/** Injected before the page's own code, for {@link progressScript}. */
+export const countWorkerMessagesScript = `{
+  window.workerMessages = 0
+  window.Worker = class extends Worker {
+    constructor(...args) {
+      super(...args)
+      this.addEventListener('message', () => window.workerMessages++)
+    }
+  }
+}`
 
 /** Resolves once the fonts have loaded and the browser has painted. */
 export const waitForPaintScript = `document.fonts.ready.then(

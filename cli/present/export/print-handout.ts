@@ -40,8 +40,9 @@ export async function printHandout(
     return pdf
   } catch (error) {
     const subject = plan === undefined ? deck.id : `--plan ${formatArgument(plan.isBuiltIn ? plan.id : plan.path)}`
+    const site = siteUrl === undefined ? '' : ` --site-url ${formatArgument(siteUrl)}`
     context.err.line(`Couldn't print the slides for the audience. ${messageOf(error)}`)
-    context.err.line(`To send them a PDF afterward, run: npx peerlab export ${subject}`)
+    context.err.line(`To send them a PDF afterward, run: npx peerlab export ${subject}${site}`)
     throw error
   }
 }

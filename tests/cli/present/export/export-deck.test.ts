@@ -1,15 +1,17 @@
 /** Tests `peerlab export` with a fake browser and server. The end-to-end tests export real decks. */
 import fs, { readdirSync, readFileSync } from 'node:fs'
 import { EventEmitter } from 'node:events'
+import { runInNewContext } from 'node:vm'
 import { chromium } from 'playwright-core'
 import { describe, expect, test, vi } from 'vitest'
 import { findBrowser, installedBrowser } from '../../../../cli/shared/browser/find-browser.ts'
 import { launchBrowser } from '../../../../cli/shared/browser/launch-browser.ts'
 import { addNotesScript, notesStyle } from '../../../../cli/present/export/add-notes.ts'
 import { exportDeck, type ExportRequest } from '../../../../cli/present/export/export-deck.ts'
-import { layOutSlides } from '../../../../cli/present/export/lay-out-slides.ts'
 import { printSlides } from '../../../../cli/present/export/print-slides.ts'
 import {
+  countWorkerMessagesScript,
+  progressScript,
   stretchTimeoutsScript,
   printStatusScript,
   waitForPaintScript,
@@ -23,13 +25,16 @@ import { createTempDir } from '../../../support/temp-dir.ts'
 
 restoreAfterEach()
 
+const progress = (unfinished: readonly number[]) => ({ jsonValue: () => JSON.stringify({ pages: 3, unfinished }) })
+
 function fakeBrowser(status: Partial<PrintStatus> = {}) {
   /** The scripts and styles injected into the page, in order. */
   const steps: string[] = []
   const page = Object.assign(new EventEmitter(), {
     emulateMedia: vi.fn(),
     goto: vi.fn<(url: string, options: object) => unknown>(),
-    waitForFunction: vi.fn(),
+    waitForFunction: vi.fn(async () => progress([])),
+    waitForTimeout: vi.fn(),
     addInitScript: (script: string) => steps.push(script),
     addStyleTag: ({ content }: { readonly content: string }) => steps.push(content),
     evaluate: (script: string) => (
@@ -90,6 +95,7 @@ describe('peerlab export', () => {
     expect(serve.mock.lastCall![1].shows).toBe('half-day')
     expect(steps).toEqual([
       stretchTimeoutsScript,
+      countWorkerMessagesScript,
       waitForPaintScript,
       notesStyle,
       addNotesScript,
@@ -102,6 +108,15 @@ describe('peerlab export', () => {
     const { run } = setUpExport({ broken: [2], unframed: [2, 3, 5] })
     expect((await run({ module: 'gossip', output: 'a.pdf' })).err).toMatch(
       /^On slide 2, a demo failed to run.*\nOn slides 3, 5, a demo doesn't specify a frame.*\n$/,
+    )
+  })
+
+  test('names the slides that stopped making progress, and suggests commands that keep the plan', async () => {
+    const { run, page } = setUpExport()
+    page.waitForFunction.mockResolvedValueOnce(progress([4, 7, 9])).mockResolvedValueOnce(progress([4, 7]))
+    page.waitForFunction.mockRejectedValue(Object.assign(new Error(), { name: 'TimeoutError' }))
+    expect(await cliErrorOf(() => run({ plan: 'half-day', withNotes: true }))).toMatch(
+      /^3 Slides 4, 7 made no progress.*\n.* start --plan half-day\n.* export --plan half-day --out .+ --with-notes$/,
     )
   })
 
@@ -125,23 +140,19 @@ describe('the print page', () => {
       [{ viewport: size, deviceScaleFactor: 2 }],
       [{ media: 'screen', colorScheme: 'light', reducedMotion: 'reduce' }],
       [{ ...size, printBackground: true, preferCSSPageSize: true, tagged: true, outline: true }],
-      ['server/?print=true&range=all#/print', { timeout: 180_000 }],
+      ['server/?print=true&range=all#/print', expect.anything()],
     ])
-    expect(page.waitForFunction.mock.lastCall![2]).toMatchObject({ timeout: 180_000 })
     expect(steps).not.toContain(addNotesScript)
   })
 
-  test.each([
-    [[], "didn't load within 180 seconds."],
-    [[4, 7], "didn't finish rendering within 180 seconds: 4, 7."],
-  ])(
-    "if the print page times out, the error lists the slides that didn't finish rendering: %j",
-    async (unfinished, expected) => {
-      const { browser, page } = fakeBrowser({ unfinished })
-      page.waitForFunction.mockRejectedValue(new Error('timeout'))
-      await expect(layOutSlides(browser as never, server)).rejects.toThrow(expected)
-    },
-  )
+  test("counts a simulation's message as progress, even if no slide changes", () => {
+    const page = { document: { querySelectorAll: () => [] }, Worker: EventTarget, window: { Worker: EventTarget } }
+    runInNewContext(countWorkerMessagesScript, page)
+    const before = runInNewContext(progressScript(''), page)
+    expect(runInNewContext(progressScript(before), page)).toBe(false)
+    new page.window.Worker().dispatchEvent(new Event('message'))
+    expect(runInNewContext(progressScript(before), page)).not.toBe(false)
+  })
 })
 
 describe('the headless browser', () => {
