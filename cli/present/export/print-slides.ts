@@ -17,15 +17,13 @@ export interface PrintedDeck {
   readonly unframed: readonly number[]
 }
 
-/**
- * Without the first rule, the PDF would end with a blank page. Pages have no margin, so the number is pulled up into the
- * slide's corner. Only the browser can count the pages, because notes can take several.
- */
-const pageStyle = `
-:is(.print-slide-container, .print-notes):last-child { break-after: auto }
-@page {
-  @bottom-right { content: counter(page); margin: -44px 10px 0 0; color: #5a6472; font: 18px 'Atkinson Hyperlegible Next Variable', sans-serif }
-}`
+/** Only the browser can count the pages, because notes can take several. A `@page` margin box would lie under the slide. */
+const pageNumbers = {
+  displayHeaderFooter: true,
+  headerTemplate: '<span></span>',
+  footerTemplate:
+    '<div class="pageNumber" style="position: fixed; right: 10px; bottom: 9px; color: #5a6472; font: 14px sans-serif"></div>',
+}
 
 /** Prints a server's slides to a PDF, with each demo at the frame that its slide specifies. */
 export async function printSlides(
@@ -38,8 +36,9 @@ export async function printSlides(
     await page.addStyleTag({ content: notesStyle })
     await page.evaluate(addNotesScript)
   }
-  await page.addStyleTag({ content: pageStyle })
+  // Without this rule, the PDF would end with a blank page.
+  await page.addStyleTag({ content: ':is(.print-slide-container, .print-notes):last-child { break-after: auto }' })
   const { pages, broken, unframed } = await page.evaluate<PrintStatus>(printStatusScript)
   const pdfOptions = { printBackground: true, preferCSSPageSize: true, tagged: true, outline: true }
-  return { pdf: await page.pdf({ ...slideSize, ...pdfOptions }), pages, broken, unframed }
+  return { pdf: await page.pdf({ ...slideSize, ...pdfOptions, ...pageNumbers }), pages, broken, unframed }
 }

@@ -132,14 +132,19 @@ describe('peerlab export', () => {
 describe('the print page', () => {
   const server = 'server/'
 
-  test('uses the slide size, a light color scheme, reduced motion, and a PDF outline', async () => {
+  test('uses the slide size, a light color scheme, reduced motion, a PDF outline, and page numbers', async () => {
     const { browser, page, steps } = fakeBrowser()
     await printSlides(browser as never, server)
+    const footer = {
+      displayHeaderFooter: true,
+      headerTemplate: '<span></span>',
+      footerTemplate: expect.stringContaining('pageNumber'),
+    }
     const size = { width: 1280, height: 720 }
     expect([browser.newPage, page.emulateMedia, page.pdf, page.goto].map((spy) => spy.mock.lastCall)).toEqual([
       [{ viewport: size, deviceScaleFactor: 2 }],
       [{ media: 'screen', colorScheme: 'light', reducedMotion: 'reduce' }],
-      [{ ...size, printBackground: true, preferCSSPageSize: true, tagged: true, outline: true }],
+      [{ ...size, ...footer, printBackground: true, preferCSSPageSize: true, tagged: true, outline: true }],
       ['server/?print=true&range=all#/print', expect.anything()],
     ])
     expect(steps).not.toContain(addNotesScript)
