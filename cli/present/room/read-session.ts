@@ -91,7 +91,7 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
     began: new Date(store.header.began),
     ended: statSync(file).mtime,
     phones: phones.size,
-    votes: votes.filter(({ answers: given, hands }) => given.length + hands.length > 0),
+    votes: labelRepeats(votes.filter(({ answers: given, hands }) => given.length + hands.length > 0)),
     questions: Array.from(store.table<StoredQuestion>('questions').values(), ({ id, text, wantedBy, isAnswered }) => ({
       text,
       // A saved session may have a written answer without this mark.
@@ -120,6 +120,15 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
         `Skipped ${formatCount(store.skippedLines.length, 'corrupt lines')} in the saved session.`,
     ].filter((note) => note !== false),
   }
+}
+
+/** Adds the slide's number to a question that several slides asked, so that a spreadsheet doesn't add up their votes. */
+function labelRepeats(votes: readonly Vote[]): readonly Vote[] {
+  return votes.map((vote) => {
+    const { title, text, slide } = vote
+    if (!votes.some((other) => other.title === title && other.text === text && other.slide !== slide)) return vote
+    return text === '' ? { ...vote, title: `${title} (slide ${slide})` } : { ...vote, text: `${text} (slide ${slide})` }
+  })
 }
 
 function readFinale(store: Store, shownName: (name: string) => string): readonly Recovery[] {

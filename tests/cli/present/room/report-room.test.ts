@@ -108,6 +108,15 @@ test("--no-names keeps every vote and the bots' names, but no participant's name
   expect(csv).toBe(named.csv.replaceAll("'=Ann", ''))
 })
 
+test('a question that two slides asked is listed with their numbers', () => {
+  saveSession()
+  const store = new Store(file)
+  store.table('asked').set('q #2', { ...tables.asked.q, id: 'q #2', slide: 9 })
+  store.table('votes q #2').set('1', 0)
+  const texts = readSession(file, [], false).votes.map(({ text }) => text)
+  expect(texts.filter((text) => text.startsWith('Of 60'))).toEqual(['Of 60 (slide 3)', 'Of 60 (slide 9)'])
+})
+
 test('sessions that started in the same minute get separate reports, and the latest is the default', async () => {
   saveSession()
   copyFileSync(file, file.replace('09-14-00', '09-14-30'))
