@@ -22,7 +22,7 @@ const pageNumbers = {
   displayHeaderFooter: true,
   headerTemplate: '<span></span>',
   footerTemplate:
-    '<div class="pageNumber" style="position: fixed; right: 10px; bottom: 9px; color: #5a6472; font: 14px sans-serif"></div>',
+    '<div class="pageNumber" style="position: fixed; right: 10px; bottom: 9px; color: #5a6472; font: 18px sans-serif"></div>',
 }
 
 /** Prints a server's slides to a PDF, with each demo at the frame that its slide specifies. */

@@ -31,7 +31,8 @@ export function markClicks(tokens: Token[], fail: FailAt): number {
   const tags = tokens.filter(({ type }) => type === 'clicks')
   const nameOf = (tag: Token | undefined): string => tag?.content.replace(/[<>-]|\s.*/g, '').toLowerCase() ?? ''
   for (let i = 0; i < tags.length; i += 2) {
-    const [open, close] = [tags[i]!, tags[i + 1]]
+    const open = tags[i]!
+    const close = tags[i + 1]
     const indented = [open, close].find((tag) => tag !== undefined && tag.level > 0)
     if (indented !== undefined)
       throw fail(indented, `${quote(indented.content)} is inside a list or a quote.`, clicksFix)

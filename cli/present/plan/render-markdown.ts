@@ -26,7 +26,8 @@ const { escapeHtml } = markdown.utils
 const commentParser = new MarkdownIt({ html: true })
 
 const htmlFix =
-  'Use Markdown, <v-clicks>, <Demo>, <DrawnNetwork>, <Poll>, or <Predict>, or put the text in backticks. For more, write a module: npx peerlab module new <name>'
+  'Use Markdown, <v-clicks>, <Demo>, <DrawnNetwork>, <Poll>, or <Predict>, or put the text in backticks. ' +
+  'For more, write a module: npx peerlab module new <name>'
 
 const formulaFix = 'Write a formula as $x^2$ or $$ x^2 $$, and a dollar sign as \\$.'
 

@@ -5,9 +5,9 @@
 -->
 <script setup lang="ts">
 import { searchNonce } from '@peerlab/engine/protocols'
+import { useSlide } from '@peerlab/ui/figures'
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue'
 import { idInRound } from '../../../course/decks/workshops.ts'
-import { useSlide } from '../../../ui/page/host.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { blocksOf, firstLines, maxLineLength, withLine, zeros, type LedgerLine } from './ledger.ts'
 

@@ -4,10 +4,10 @@
 -->
 <script setup lang="ts">
 import type { QuizQuestion } from '@peerlab/ui/components'
+import { useSlide } from '@peerlab/ui/figures'
 import { computed } from 'vue'
 import { idInRound } from '../../../course/decks/workshops.ts'
 import { addressEntry, turnoutEntry } from '../../../stage/protocol/messages.ts'
-import { useSlide } from '../../../ui/page/host.ts'
 import { votes } from '../../../ui/room/votes.ts'
 import { useSlideSteps } from '../../../ui/room/clicker.ts'
 import { room } from '../../../ui/room/room-state.ts'

@@ -2,9 +2,9 @@
 <script setup lang="ts">
 import type { Bar } from '@peerlab/ui/charts'
 import { BarChart } from '@peerlab/ui/components'
+import { useSlide } from '@peerlab/ui/figures'
 import { computed } from 'vue'
 import { idInRound } from '../../../course/decks/workshops.ts'
-import { useSlide } from '../../../ui/page/host.ts'
 import { afterVotes, bestCommands, cause, lateBlocks, replay } from '../room-page.ts'
 import { winnerOf } from './ballot-winner.ts'
 import IncidentPicture from './IncidentPicture.vue'
