@@ -44,21 +44,26 @@ export function stepAt(trace: Trace, event: number, nodeNames?: readonly string[
 /**
  * Describes up to `count` steps at or before `time` and up to `count` later steps, including reports and packet drops.
  *
- * @param node Keeps only what this node did, and what became of the packets that it sent or should have received.
+ * @param node Keeps only this node's steps, along with the packets that it sent and those that it should have received.
+ * The steps at `time` then count as later ones, so that a handler's output can't crowd out its input.
  */
 export function stepsAround(trace: Trace, time: Millis, count = 6, node?: number): Step[] {
   const involves = (...nodes: number[]): boolean => node === undefined || nodes.includes(node)
+  // A link's time is rounded to the microsecond.
+  const lastEarlier = node === undefined ? time : time - 0.001
   const near = <T extends { readonly time: Millis }>(all: readonly T[]): T[] => {
-    const next = all.findIndex((each) => each.time > time)
+    const next = all.findIndex((each) => each.time > lastEarlier)
     const middle = next < 0 ? all.length : next
     return all.slice(Math.max(0, middle - count), middle + count)
   }
-  const events = [...trace.events()].filter((event) => event.kind !== 'control' && involves(event.node, event.peer))
+  const events = [...trace.events()].filter((event) => event.kind !== 'control' && involves(event.node))
+  const sends = node === undefined ? [] : sendSteps(trace, node)
   const drops = trace.drops.filter(({ from, to }) => involves(from, to))
   const reports = trace.reports.filter((report) => involves(report.node))
   // Format only the steps near `time`, because a run can have a million events.
   const steps = [
     ...near(events).map((event) => ({ cause: event.number, ...toStep(event) })),
+    ...near(sends),
     ...near(drops).map((drop) => ({ cause: drop.cause, ...dropStep(drop) })),
     ...near(reports).map((report) => ({ cause: report.cause, ...reportStep(report) })),
   ].sort((a, b) => a.time - b.time || a.cause - b.cause)
@@ -193,6 +198,17 @@ function toStep({ time, node, kind, peer, subject }: TracedEvent, nodeNames?: re
     case 'control':
       return { time, node, text: String((subject as { readonly label?: string }).label ?? subject) }
   }
+}
+
+/** A trace records only a packet's arrival, but that refers to the event that sent it. */
+function sendSteps(trace: Trace, node: number): (Step & { readonly cause: number })[] {
+  return [...trace.events()]
+    .filter(({ kind, peer, cause }) => kind === 'message' && peer === node && trace.has(cause))
+    .map(({ node: to, subject, cause }) => {
+      const text = `sent ${inWords(unwrap(subject as Message))} to node ${to}`
+      return { time: trace.event(cause).time, node, text, cause }
+    })
+    .sort((a, b) => a.cause - b.cause)
 }
 
 function dropStep({ time, from, to, message, reason }: TracedDrop): Step {
