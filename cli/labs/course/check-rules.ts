@@ -21,7 +21,7 @@ export function readRules(manifest: Manifest): RulesByTask {
 }
 
 /**
- * Reports each core task without rules, and each rule without a known-wrong solution for its task. This runs no code,
+ * Reports each built-in core task without rules, and each rule without a known-wrong solution for its task. This runs no code,
  * because `module check` already grades every known-wrong solution on the task that it names.
  */
 export function checkRules(
@@ -30,9 +30,11 @@ export function checkRules(
   mistakes: readonly Pick<Mistake, 'name' | 'task'>[],
 ): string | undefined {
   const problems: string[] = []
+  const isBuiltIn = foldersOf(lab).root === projectRoot
   for (const { id, tier } of tasks) {
     const rules = rulesByTask.get(id) ?? []
-    if (tier === 'core' && rules.length === 0) problems.push(`task ${id} needs a "### Rules" list in tasks.md`)
+    if (isBuiltIn && tier === 'core' && rules.length === 0)
+      problems.push(`task ${id} needs a "### Rules" list in tasks.md`)
     for (const [index, { brokenBy }] of rules.entries()) {
       const rule = `rule ${index + 1} of task ${id}`
       if (brokenBy.length === 0) problems.push(`${rule} needs a known-wrong solution. Add <!-- broken by: its-name -->`)
