@@ -159,11 +159,11 @@ function describeNetwork({ spec: { scenario, parameters = {}, actions = [] } }: 
   const parts = definitions['size'] === undefined ? overrides : [`${Number(valueOf('size'))} nodes`]
   if (definitions['topology'] !== undefined) parts.push(String(valueOf('topology')))
   if (parameters['degree'] !== undefined) parts.push(`degree ${Number(parameters['degree'])}`)
-  if (definitions['size'] !== undefined && Number(parameters['loss'] ?? 0) > 0)
-    parts.push(`${100 * Number(parameters['loss'])}% loss`)
+  if (definitions['size'] !== undefined && Number(valueOf('loss') ?? 0) > 0)
+    parts.push(`${100 * Number(valueOf('loss'))}% loss`)
   const describeAction = ({ time, input: { action } }: (typeof actions)[number]): string =>
     Object.hasOwn(plannedFaultActions, action) ? action : `${action} at ${time} ms`
   parts.push(...actions.slice(0, 4).map(describeAction))
   if (actions.length > 4) parts.push(`${actions.length - 4} more until ${actions.at(-1)!.time} ms`)
-  return parts.join(', ')
+  return parts.join(', ') || "the scenario's defaults"
 }

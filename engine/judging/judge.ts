@@ -245,7 +245,9 @@ function crashFinding(evidence: Evidence, { error, event, node }: NonNullable<Ev
     expected: `${labelNode(node, nodeNames)} to handle ${during}`,
     happened: `it threw ${error.name}: ${error.message}${position ? `, at ${position.file}:${position.line}` : ''}`,
     ...(cause !== undefined && { cause }),
-    why: [...lastMessageBeforeTimer(evidence, event, node), ...relevantStepsTo(evidence, event)],
+    why: [...lastMessageBeforeTimer(evidence, event, node), ...relevantStepsTo(evidence, event)].sort(
+      (a, b) => a.time - b.time,
+    ),
     spec,
   }
 }

@@ -83,6 +83,8 @@ export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, c
   if (origin !== undefined && nodes.has(origin.peer) && !isIncidental) addSender(origin)
   if (nodes.size === 1) for (const number of related) addNode(sentBy(number)[0]?.to)
 
+  // The handler was right to send it, so its other packets say nothing about what should have followed.
+  const isUnansweredPacket = fault.kind === 'packet' && finding.focus?.isStalled === true
   const rank = (node: number): number => {
     if (nodeOrder.includes(node)) return nodeOrder.indexOf(node) - nodeOrder.length
     return node < 0 ? Infinity : node
@@ -99,7 +101,7 @@ export function selectRows(finding: Finding, fault: Fault, evidence: Evidence, c
       .map(({ number }) => number),
     incidentalEvent: isIncidental ? origin.number : undefined,
     fields: finding.focus?.fields ?? findComparedField(finding, fault),
-    showsSiblings: fault.kind !== 'report' && !isAboutContents(finding, fault),
+    showsSiblings: fault.kind !== 'report' && !isAboutContents(finding, fault) && !isUnansweredPacket,
   }
 }
 

@@ -50,7 +50,7 @@ export function stalledAt(evidence: Evidence, node: number, awaited?: Awaited): 
     isStalled: true,
   }
   if (end.kind === 'received') return { ...defaults, ...atReceipt(end) }
-  if (end.kind === 'withheld') return { ...defaults, ...atPeer(end, evidence) }
+  if (end.kind === 'withheld') return { ...defaults, ...atPeer(end, trail, evidence) }
   return { ...defaults, ...atLastAttempt(end, wait, trail, evidence) }
 }
 
@@ -91,11 +91,18 @@ function atReceipt({ event }: Received): Place {
   return { at: event.number, mark: 'still waiting', note: `${describeInput(event)}.` }
 }
 
-function atPeer({ event, to, request }: Withheld, { sentBy }: Evidence): Place {
-  const nodes = [to, ...sentBy(event.number).map((packet) => packet.to)]
-  const place = { at: event.number, mark: `nothing for node ${to}`, nodes, related: [request?.number] }
-  if (request !== undefined) return { ...place, note: `${describeInput(request)}, and didn't answer.` }
-  return { ...place, note: `${describeInput(event)}, but it never told node ${to}.` }
+function atPeer({ event, to, request }: Withheld, trail: Trail, evidence: Evidence): Place {
+  const nodes = [to, ...evidence.sentBy(event.number).map((packet) => packet.to)]
+  const place = { at: event.number, mark: `nothing for node ${to}`, nodes }
+  if (request === undefined) return { ...place, note: `${describeInput(event)}, but it never told node ${to}.` }
+  const ignored = `${describeInput(request)}, and didn't answer.`
+  // A peer often ignores a request because it has answered it before.
+  const answer = trail.packets.findLast(
+    (packet) => packet.from === event.node && packet.to === to && packet.cause < request.number,
+  )
+  if (answer === undefined || !isLost(answer, evidence)) return { ...place, related: [request.number], note: ignored }
+  const note = `${ignored} At ${formatClock(answer.time)}, it had sent ${describeMessage(answer.message)}, which was lost.`
+  return { ...place, related: [request.number, answer.cause], note }
 }
 
 /** Points at the last chance to try again: a restart, the packet's timer, or else the packet itself. */
@@ -108,7 +115,11 @@ function atLastAttempt(end: Unanswered, wait: Wait, trail: Trail, evidence: Evid
   const related = [cause, last.cause]
 
   const restart = later.findLast(({ kind }) => kind === 'restart')
-  if (restart !== undefined) return { at: restart.number, mark: 'no retry', related, note }
+  if (restart !== undefined) {
+    const crash = later.findLast(({ kind, number }) => kind === 'crash' && number < restart.number)
+    const restarted = `Node ${from} then restarted at ${formatClock(restart.time)}, without its timers.`
+    return { at: restart.number, mark: 'no retry', related: [...related, crash?.number], note: `${note} ${restarted}` }
+  }
   const timers = later.filter(({ kind }) => kind === 'timer')
   const isOnlyItem = evidence.sentBy(cause).every((each) => trail.packets.includes(each))
   const timer =
@@ -125,7 +136,7 @@ function atLastAttempt(end: Unanswered, wait: Wait, trail: Trail, evidence: Evid
   return {
     at: cause,
     packet: { to, message, cause },
-    mark: isLost(packet, evidence) ? 'lost, not resent' : 'last attempt',
+    mark: isLost(packet, evidence) ? 'never resent' : 'last attempt',
     related: [last.cause, attempts.at(-2)?.cause, round?.number],
     background: false,
     state: ['timers'],

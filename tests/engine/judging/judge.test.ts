@@ -182,7 +182,7 @@ test("when a timer handler throws, the report also shows the node's last receive
   )
   const spec = { ...defaultCase.spec, parameters: { size: 4 }, actions: [inject(300, 3, 1, { type: 'hello' })] }
   expect(await stepsOf(later, [{ ...defaultCase, spec }])).toEqual([
-    ...['got hello from node 3', 'started', 'got hello from node 0', 'timer "tick"'],
+    ...['started', 'got hello from node 0', 'got hello from node 3', 'timer "tick"'],
   ])
 
   const early = nodeThat(answer, throws('early'), (host) => host.setTimer('tick', 1))

@@ -64,6 +64,13 @@ const omissions = {
     waits(1),
     { changes: [["'request' && this.have.has(block)", "'request' && block === 'm0'"]], actions: [isolated] },
   ],
+  'a peer answers only once, and that answer is lost': [
+    waits(1),
+    {
+      changes: [["'request' && this.have.has(block)", "'request' && this.have.delete(block)"]],
+      actions: [isolated, act(0, 'crash', { node: 5 }), drop(0, 1, 'body', 2)],
+    },
+  ],
   'a node two hops away keeps the item': [
     waits(3),
     {
