@@ -1,4 +1,14 @@
-import { act, each, neverReported, reported, sent, stalledAt, violation, type Awaited } from '@peerlab/engine/judging'
+import {
+  act,
+  each,
+  inject,
+  neverReported,
+  reported,
+  sent,
+  stalledAt,
+  violation,
+  type Awaited,
+} from '@peerlab/engine/judging'
 import { expect, test } from 'vitest'
 import { describeFailure, drop, vote } from './sync-lab.ts'
 
@@ -85,6 +95,10 @@ const omissions = {
   ],
   "the sender is missing another node's vote": [waits(1), { code: vote, actions: [drop(0, 5, 'prepare', 2)] }],
   'the sender has every vote': [waits(1), { code: vote, changes: [['=== 2', '=== 3']] }],
+  'the node later sends the same message the other way': [
+    waits(1, { message: { type: 'body', block: 'm1' }, from: 0 }),
+    { code: vote, actions: [drop(0, 1, 'body', 2), inject(900, 1, 0, { type: 'body', block: 'm1' })] },
+  ],
   'the sender only ever sent other items': [
     waits(1, { message: { type: 'body', block: 'm1' }, from: 0 }),
     {
