@@ -43,8 +43,8 @@ test('opens the file that has the declaration', () => {
 test.each([
   ["the task's marker", ['', '// TODO (join)', '// TODO (relay)'], 3],
   ['the first marker', ['class Node {', '// TODO', '// TODO'], 2],
-  ['the export', ['', 'export class Node {}'], 2],
-  ['the first line', [], 1],
-])('falls back to %s if the method is gone', (_, lines, line) => {
-  expect(placeIn(lines, ['renamed'])).toEqual({ file: 'a.ts', line, ranges: [], isFallback: true })
+  ['the export', ['', 'export class Node {}'], 2, true],
+  ['the first line', [], 1, true],
+])('falls back to %s if the method is gone', (_, lines, line, isFallback?: boolean) => {
+  expect(placeIn(lines, ['renamed'])).toEqual({ file: 'a.ts', line, ranges: [], isFallback })
 })
