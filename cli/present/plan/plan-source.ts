@@ -57,14 +57,23 @@ export function readPlanSource(
   if (steps.length === 0) throw (fields.agenda ?? root).error('The plan has no steps under "agenda".', stepFix)
   // A plan that only adds slides of its own to another plan is the same talk, with the same title and time slot.
   const [base, ...others] = parts.filter(({ step }) => (step.slides ?? step.questions) === undefined)
+  const inherited = parts.flatMap(({ included }) => included?.courseSlides ?? [])
+  const addsMaterial = parts.filter(({ step }) => (step.plan ?? step.module ?? step.lab) !== undefined).length > 1
   return {
     fields: { ...(others.length === 0 && base?.included?.fields), ...fields },
     steps,
     courseSlides: [
-      ...parts.flatMap(({ included }) => included?.courseSlides ?? []),
+      ...(addsMaterial ? inherited.map(withoutOverview) : inherited),
       ...readCourseSlides(fields['course-slides'], steps, context),
     ],
   }
+}
+
+/** A built-in plan's notes for the agenda and the closing slide describe that plan alone. */
+function withoutOverview(entry: CourseSlideEntry): CourseSlideEntry {
+  const { notes, ...fields } = entry.fields
+  const isBuiltIn = builtInPlans().some(({ path }) => path === notes?.path)
+  return isBuiltIn && ['course/agenda', 'course/end'].includes(entry.id) ? { ...entry, fields } : entry
 }
 
 /** A key without a value, such as a `logo:` that's still to be filled in, counts as absent. */

@@ -52,3 +52,14 @@ describe('a page without notes', () => {
     expect(publicNotes(plan)).not.toContain('Our budget')
   })
 })
+
+test.each([
+  ['a break', 'break: 5', ['course/cover', 'course/agenda', 'course/end']],
+  ['a lab', 'lab: 03-gossip', ['course/cover']],
+])(
+  "a plan that adds %s to the lecture keeps only those of the lecture's framing notes that are still true",
+  (_, step, ids) => {
+    const { slides } = resolvePresentation(undefined, writePlan('more.yaml', `agenda:\n- plan: lecture\n- ${step}`))
+    expect(slides.filter(({ id, notesHtml }) => id.startsWith('course/') && notesHtml).map(({ id }) => id)).toEqual(ids)
+  },
+)
