@@ -6,6 +6,8 @@ export interface CourseModule {
   readonly title: string
   /** The question that opens the deck. The audience shouldn't be able to answer it yet. */
   readonly question: string
+  /** False if the module has only a deck. Peerlab sets this. */
+  readonly hasChapter?: boolean
   /** The question that each of the module's scenarios answers, by scenario ID. The playground lists them. */
   readonly simulations?: { readonly [scenario: string]: string }
   readonly claims: readonly Claim[]

@@ -5,7 +5,7 @@ interface ListedModule {
   readonly id: string
   /** The exports of the module's `index.ts`. */
   readonly exports: object
-  readonly defaults?: Pick<CourseModule, 'title' | 'question'>
+  readonly defaults?: Pick<CourseModule, 'title' | 'question' | 'hasChapter'>
 }
 
 /** The course's modules in teaching order: the built-in ones, then those from packages, then the workspace's own. */

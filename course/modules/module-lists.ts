@@ -28,7 +28,8 @@ function moduleList(modules: readonly FoundModule[]): string {
   )
   const entries = modules.map((module, i) => {
     const { id, index, isBuiltIn } = module
-    const defaults = isBuiltIn ? '' : `, defaults: ${JSON.stringify(describeModule(module))}`
+    const described = isBuiltIn ? undefined : { ...describeModule(module), hasChapter: module.chapter !== undefined }
+    const defaults = described === undefined ? '' : `, defaults: ${JSON.stringify(described)}`
     return `  { id: ${quote(id)}, exports: ${index === undefined ? '{}' : `index${i + 1}`}${defaults} },\n`
   })
   return `${header}${imports.join('')}\nexport const moduleList = [\n${entries.join('')}]\n`

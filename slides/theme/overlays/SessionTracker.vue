@@ -23,8 +23,10 @@ watchEffect(() => {
   const cover = slides.value.slice(0, currentSlideNo.value).findLast(({ meta }) => 'module' in meta.slide.frontmatter)
   const module = cover?.meta.slide.frontmatter['module']
   if (typeof module !== 'string' || module === '' || room.get(chapterEntry(module)) !== undefined) return
+  const listed = courseModules.find(({ id }) => id === module)
+  if (listed?.hasChapter === false) return
   // A plan can skip a module's cover, in which case its first slide has another title.
-  const title = courseModules.find(({ id }) => id === module)?.title ?? cover?.meta.slide.title
+  const title = listed?.title ?? cover?.meta.slide.title
   room.say(chapterEntry(module), title ?? module)
 })
 </script>
