@@ -9,6 +9,7 @@ import type { MakeRecording } from './http/recorded.ts'
 import type { Exchange } from './http/router.ts'
 import type { SharingOptions } from './http/sharing.ts'
 import type { Handout } from './session/handout.ts'
+import type { ScoreSubmission } from './submissions/session-submissions.ts'
 import { Store } from './session/store.ts'
 
 /** The separately built parts of the site. Each has an option that resolves to its directory. */
@@ -48,6 +49,8 @@ export interface StageOptions {
   readonly findExample?: FindExample
   /** Checks the code that volunteers send to the lab board. */
   readonly previewCode?: PreviewCode
+  /** Scores the code that participants submit for a grade. If it's omitted, that code is only stored. */
+  readonly scoreSubmission?: ScoreSubmission
   /** Runs lab arenas. If it's omitted, no lab has an arena. */
   readonly arena?: ArenaRunner | undefined
   /** Hosts the network that `peerlab node --session` joins. If it's omitted, nodes can't join. */

@@ -109,8 +109,7 @@ export class StageServer {
     const cleanups = [
       room.open(this.#server, this.#options.shared?.publicOrigin),
       watchWorkspace(workspace, room),
-      () => labs.arena.end(),
-      () => labs.board.end(),
+      () => labs.end(),
       () => network?.end(),
     ]
     if (this.#options.shared !== undefined) room.publishEntry(privateLabsEntry, true)

@@ -27,5 +27,10 @@ export function isChallengeId(id: string): boolean {
   return id.endsWith(challengeIdOf(''))
 }
 
+/** Returns the lab that a challenge belongs to, or else the lab itself. */
+export function mainLabOf(id: string): string {
+  return isChallengeId(id) ? id.slice(0, -challengeIdOf('').length) : id
+}
+
 /** The ungraded warm-up lab that precedes the first module. */
 export const warmUpLab = '00-hello'

@@ -39,6 +39,7 @@ export interface BoardOptions {
   readonly workspace: string
   readonly findExample?: FindExample | undefined
   readonly previewCode?: PreviewCode | undefined
+  readonly countSubmitted?: (lab: string) => number
 }
 
 interface Person {
@@ -60,6 +61,7 @@ export class SessionBoard {
   readonly #cards: RuleCards
   readonly #projection: Projection
   readonly #taskCache = new Map<string, readonly BoardTask[]>()
+  readonly #countSubmitted: (lab: string) => number
   readonly #onRehearsalRemoved: () => void
   readonly #refreshTimer: ReturnType<typeof setInterval>
   #publishTimer: ReturnType<typeof setTimeout> | undefined
@@ -69,6 +71,7 @@ export class SessionBoard {
     this.#workspace = options.workspace
     this.#room = room
     this.#store = store
+    this.#countSubmitted = options.countSubmitted ?? (() => 0)
     this.#onRehearsalRemoved = onRehearsalRemoved
     this.#help = new HelpQueue(room, store)
     this.#inbox = new CodeInbox(store, options.previewCode, () => this.#schedulePublish())
@@ -95,6 +98,7 @@ export class SessionBoard {
   record(key: string, work: LabWork): Omit<LabWorkReceipt, 'number'> {
     const { lab, passed, help } = work
     const passes = passedTable(this.#store, lab)
+    if (work.submission !== undefined) this.#schedulePublish()
     if (work.simulated !== undefined) this.#lastSimulatedAt = Date.now()
     if (!passes.has(key)) {
       if (passed === undefined && !help) return work.isWatching ? { needsResult: true } : {}
@@ -210,7 +214,8 @@ export class SessionBoard {
       const passes = people.map(({ effort }) => effort.everPassed)
       const track = people.length === 0 ? null : buildTrack(passes, listStops(this.#tasks(lab)))
       this.#room.publishEntry(labTrackEntry(lab), track)
-      if (people.length > 0 || this.#inbox.list(lab).length > 0) boards.push(this.#buildBoard(lab, people))
+      const isInUse = people.length > 0 || this.#inbox.list(lab).length > 0 || this.#countSubmitted(lab) > 0
+      if (isInUse) boards.push(this.#buildBoard(lab, people))
     }
     this.#room.publishEntry(labBoardsEntry, boards)
     this.#room.publishEntry(helpQueueEntry, this.#buildQueue())
@@ -231,7 +236,7 @@ export class SessionBoard {
     }))
     groups.sort((a, b) => b.people.length - a.people.length || a.id.localeCompare(b.id))
     const sentCode = this.#inbox.list(lab).map((row) => (isRemoved(this.#room, row.name) ? { ...row, name: '' } : row))
-    return { lab, stops, groups, sentCode }
+    return { lab, stops, groups, sentCode, submitted: this.#countSubmitted(lab) }
   }
 
   #describePerson({ key, durationMs, isWatching }: StuckComputer): StuckPerson {

@@ -3,16 +3,24 @@ import * as v from 'valibot'
 import { readText } from '../../shared/read-text.ts'
 
 const taskSchema = v.object({ id: v.string(), title: v.string(), tier: v.optional(v.string()) })
-const manifestSchema = v.object({ tasks: v.array(taskSchema) })
+const manifestSchema = v.object({ tasks: v.array(taskSchema), graded: v.optional(v.boolean()) })
 
 export type BoardTask = v.InferOutput<typeof taskSchema>
 
-/** Returns no tasks if the manifest is missing or damaged, because that mustn't interrupt a presentation. */
 export function readBoardTasks(workspace: string, lab: string): readonly BoardTask[] {
+  return readManifest(workspace, lab).tasks
+}
+
+export function isGraded(workspace: string, lab: string): boolean {
+  return readManifest(workspace, lab).graded === true
+}
+
+/** A manifest that's missing or damaged has no tasks, because that mustn't interrupt a presentation. */
+function readManifest(workspace: string, lab: string): v.InferOutput<typeof manifestSchema> {
   try {
-    return v.parse(manifestSchema, JSON.parse(readText(join(workspace, 'labs', lab, 'manifest.json')))).tasks
+    return v.parse(manifestSchema, JSON.parse(readText(join(workspace, 'labs', lab, 'manifest.json'))))
   } catch {
-    return []
+    return { tasks: [] }
   }
 }
 

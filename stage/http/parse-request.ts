@@ -30,12 +30,14 @@ export function parseJsonBody<Schema extends v.GenericSchema>(schema: Schema, te
   }
 }
 
-/**
- * Normalizes user input to one line of printable text and truncates it. Throws if the presenter has previously removed
- * the same text.
- */
+/** Normalizes user input to one line of printable text. */
+export function toSingleLine(text: string): string {
+  return text.replace(unprintable, ' ').trim()
+}
+
+/** Like {@link toSingleLine}, for public text. It's truncated, and refused if the presenter has removed the same text. */
 export function sanitizeLine(room: Room, text: string, maxChars: number): string {
-  const line = Array.from(text.replace(unprintable, ' ').trim()).slice(0, maxChars).join('')
+  const line = Array.from(toSingleLine(text)).slice(0, maxChars).join('')
   if (isRemoved(room, line)) throw new RejectedRequestError('The presenter has removed this text.')
   return line
 }

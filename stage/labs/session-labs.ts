@@ -1,8 +1,10 @@
 import { hash } from 'node:crypto'
 import * as v from 'valibot'
+import { mainLabOf } from '../../course/labs/challenges.ts'
 import { messageOf } from '../../shared/contain.ts'
 import { maxComputers, SessionBoard, type BoardOptions } from '../board/session-board.ts'
 import { passedTable } from '../board/tables.ts'
+import { isGraded } from '../board/tasks.ts'
 import { SessionArena, type ArenaRunner } from './session-arena.ts'
 import {
   readLabCode,
@@ -24,10 +26,13 @@ import {
   type LabWorkReceipt,
   type Volunteer,
 } from '../protocol/messages.ts'
+import type { Submission } from '../protocol/submissions.ts'
 import type { SessionSummary } from '../protocol/summary.ts'
 import type { Room } from '../session/room.ts'
 import { isRemoved, maxNameChars, sanitizeLine, RejectedRequestError } from '../http/parse-request.ts'
 import type { Store } from '../session/store.ts'
+import { SessionSubmissions, type ScoreSubmission } from '../submissions/session-submissions.ts'
+import { filesSchema } from '../submissions/submitted-files.ts'
 import { labsIn } from './workspace.ts'
 
 /** The limit for one request body. The largest reference solution has about 14,000 characters. */
@@ -53,6 +58,9 @@ export const labWorkSchema = v.object({
   simulated: v.exactOptional(v.object({ headStartMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxHeadStartMs)) })),
   files: v.exactOptional(v.record(v.string(), v.string())),
   plays: v.exactOptional(v.boolean()),
+  submission: v.exactOptional(
+    v.object({ name: v.optional(v.string()), id: v.optional(v.string()), files: filesSchema }),
+  ),
 }) satisfies v.GenericSchema<LabWork>
 
 interface Computer {
@@ -76,12 +84,14 @@ interface SessionLabsOptions extends BoardOptions {
   readonly bundleSent: BundleSubmission
   readonly compileSent?: CompileSubmission | undefined
   readonly arena?: ArenaRunner | undefined
+  readonly scoreSubmission?: ScoreSubmission | undefined
 }
 
 /** Receives participants' lab work, and decides whose code the slides run. */
 export class SessionLabs {
   readonly arena: SessionArena
   readonly board: SessionBoard
+  readonly #submissions: SessionSubmissions
   readonly #workspace: string
   readonly #readOwn: (lab: string) => Promise<LabCode | undefined>
   readonly #bundleSent: BundleSubmission
@@ -110,7 +120,9 @@ export class SessionLabs {
       store,
       (from) => this.#nameOf(from) || `number ${this.#computers.get(from)?.number ?? 0}`,
     )
-    this.board = new SessionBoard(options, room, store, () => this.#publish())
+    this.#submissions = new SessionSubmissions(store, options.scoreSubmission)
+    const countSubmitted = (lab: string): number => this.#submissions.countParticipants(lab)
+    this.board = new SessionBoard({ ...options, countSubmitted }, room, store, () => this.#publish())
     room.watch(removedEntry, () => this.#publish())
     // A shared file isn't saved with the session, so that choice ends with the server.
     const saved = Object.entries(room.get(shownCodeEntry) ?? {})
@@ -125,15 +137,24 @@ export class SessionLabs {
     this.#publish()
   }
 
-  /** Records the progress or the files that a participant's computer sends. */
+  end(): void {
+    this.arena.end()
+    this.board.end()
+    this.#submissions.end()
+  }
+
+  /** Records the progress, the volunteered files, or the submission that a participant's computer sends. */
   async receive(work: LabWork): Promise<LabWorkReceipt> {
-    const { from, lab, files, plays } = work
+    const { from, lab, files, plays, submission } = work
     const labs = labsIn(this.#workspace)
     if (!labs.includes(lab))
       throw new RejectedRequestError(`Unknown lab "${lab}".\nThis session has these labs: ${labs.join(', ')}.`)
     if (plays === true && !this.arena.hasArena(lab)) throw new RejectedRequestError(`Lab ${lab} doesn't have an arena.`)
+    const submitter = hash('sha256', `submissions ${from}`, 'base64url')
+    const stored = submission && { version: await this.#submit(submitter, work, submission) }
     const receipt = files === undefined ? { number: 0 } : await this.#receiveFiles(work, files)
-    return { ...receipt, ...this.board.record(this.#keyOf('progress', from), work) }
+    const submitted = this.#submissions.status(submitter, mainLabOf(lab))
+    return { ...receipt, ...stored, submitted, ...this.board.record(this.#keyOf('progress', from), work) }
   }
 
   /** Returns the labs that at least one participant has opened. */
@@ -168,6 +189,13 @@ export class SessionLabs {
     const number = (this.#room.get(shownCodeEntry) ?? {})[lab]
     const [from] = [...this.#computers].find(([, computer]) => computer.number === number) ?? []
     return from === undefined ? undefined : this.#codeOf(lab).get(from)
+  }
+
+  async #submit(submitter: string, work: LabWork, submission: Submission): Promise<number> {
+    const lab = mainLabOf(work.lab)
+    if (work.simulated !== undefined) throw new RejectedRequestError("A rehearsal can't submit code.")
+    if (!isGraded(this.#workspace, lab)) throw new RejectedRequestError(`Lab ${lab} isn't graded.`)
+    return await this.#submissions.add(submitter, lab, submission, work.name)
   }
 
   async #receiveFiles(work: LabWork, files: SubmittedFiles): Promise<LabWorkReceipt> {

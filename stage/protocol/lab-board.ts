@@ -66,6 +66,8 @@ export interface LabBoard {
   /** Largest first. */
   readonly groups: readonly StuckGroup[]
   readonly sentCode: readonly SentCode[]
+  /** The number of participants who have submitted the lab. */
+  readonly submitted: number
 }
 
 /** The people who are stuck on one rule. Their bugs may differ. */

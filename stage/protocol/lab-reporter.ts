@@ -6,7 +6,7 @@ export type CheckResult = Pick<LabWork, 'passed' | 'failure' | 'error'>
 export type HelpStatus = Pick<LabWorkReceipt, 'queuePosition' | 'isHelpOffered'>
 type Sender = Pick<LabWork, 'from' | 'lab' | 'simulated'>
 
-export interface ReporterStatus extends HelpStatus {
+export interface ReporterStatus extends HelpStatus, Pick<LabWorkReceipt, 'submitted'> {
   /** Why the last report didn't get through. */
   readonly problem?: string | undefined
 }
@@ -25,6 +25,8 @@ export class LabReporter {
   #delivered: CheckResult | undefined
   #isSyncing = false
   #isInQueue = false
+  /** A receipt still holds while the server is unreachable. */
+  #submitted: ReporterStatus['submitted']
 
   /** @param address the presenter's URL */
   constructor(address: string, sender: Sender, onStatus: (status: ReporterStatus) => void) {
@@ -54,8 +56,10 @@ export class LabReporter {
     if (!response?.ok)
       throw new Error(`Couldn't reach the presenter at ${this.#url.host}. Check that you're on the same network.`)
     const receipt = (await response.json()) as LabWorkReceipt
-    this.#isInQueue = receipt.queuePosition !== undefined
-    this.#onStatus({ queuePosition: receipt.queuePosition, isHelpOffered: receipt.isHelpOffered })
+    const { queuePosition, isHelpOffered, submitted } = receipt
+    this.#isInQueue = queuePosition !== undefined
+    this.#submitted = submitted
+    this.#onStatus({ queuePosition, isHelpOffered, submitted })
     return receipt
   }
 
@@ -98,7 +102,7 @@ export class LabReporter {
         this.#delivered = needsResult ? undefined : result
       } while (result !== this.#latest)
     } catch (error) {
-      if (!this.#closed.signal.aborted) this.#onStatus({ problem: messageOf(error) })
+      if (!this.#closed.signal.aborted) this.#onStatus({ problem: messageOf(error), submitted: this.#submitted })
     } finally {
       this.#isSyncing = false
     }

@@ -3,6 +3,7 @@ import type { EntryName } from './entry-name.ts'
 import type { FailingTask, HelpRequest } from './lab-board.ts'
 import type { Question } from './question-kinds.ts'
 import type { BoardView, StageState } from './shared-views.ts'
+import type { Submission, Submitted } from './submissions.ts'
 import type { DemoLinks } from './summary.ts'
 import type { Countdown, Hands, Votes } from './votes.ts'
 
@@ -330,6 +331,8 @@ export interface LabWork {
   readonly files?: { readonly [name: string]: string }
   /** True to enter the files in the arena as well, which requires that they compile. */
   readonly plays?: boolean
+  /** Code for a grade. It's separate from `files`, so that an older server can't mistake it for a volunteer's. */
+  readonly submission?: Submission
 }
 
 export interface LabWorkReceipt {
@@ -342,6 +345,10 @@ export interface LabWorkReceipt {
   readonly isHelpOffered?: boolean | undefined
   /** True if the session has no result from this computer, as after the presenter starts a new one. */
   readonly needsResult?: boolean
+  /** The version under which the request's submission is stored. */
+  readonly version?: number
+  /** What this computer has submitted for the lab, or for the lab that a challenge belongs to. */
+  readonly submitted?: Submitted | undefined
 }
 
 /**

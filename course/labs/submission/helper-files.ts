@@ -83,7 +83,7 @@ export function isHelperPath(path: string): boolean {
 }
 
 /** The path comes from the student's code, and we're about to create it. */
-function isSafePath(path: string): boolean {
+export function isSafePath(path: string): boolean {
   const names = path.split('/')
   const collidesWithFile = names.slice(0, -1).some((name) => codeFile.test(foldCase(name)))
   return (

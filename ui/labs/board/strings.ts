@@ -55,6 +55,7 @@ export const strings = {
     stuckPeople: (count: number) => (count === 0 ? 'Nobody is stuck' : `${people(count)} ${are(count)} stuck`),
     of: (count: number) => `Of ${people(count)},`,
     state: (count: number, state: string) => `${count} ${are(count)} ${state}`,
+    submitted: (count: number) => `${count} ${count === 1 ? 'has' : 'have'} submitted.`,
     definition:
       'People appear here once they ask for help, or once a rule has failed for two minutes despite edits, or for five without any.',
     unreachable: 'Couldn’t reach the server. Try again.',
