@@ -3,8 +3,10 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { labsIn } from '../../../stage/labs/workspace.ts'
 import type { Store } from '../../../stage/session/store.ts'
+import { SubmissionLog, submissionsFileOf } from '../../../stage/submissions/submission-log.ts'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
+import { formatCount } from '../../shared/format.ts'
 import { printFailure } from '../../shared/print-failure.ts'
 import { workspaceRoot } from '../../shared/project.ts'
 import { reasonOf, sessionFiles, sessionsDir } from './saved-room.ts'
@@ -19,8 +21,9 @@ export interface ReportRequest {
   readonly out: string
 }
 
-/** `peerlab session report`: writes an HTML report on a session, and a CSV file of its votes. */
-export function reportSession({ out }: Context, { date = '', names, out: folder }: ReportRequest): void {
+/** `peerlab session report`: writes an HTML report on a session, a CSV file of its votes, and everyone's scores. */
+export async function reportSession(context: Context, { date = '', names, out: folder }: ReportRequest): Promise<void> {
+  const { out } = context
   const files = sessionFiles()
   const file = files.findLast((name) => name.startsWith(date))
   if (file === undefined) {
@@ -31,11 +34,31 @@ export function reportSession({ out }: Context, { date = '', names, out: folder 
         : `There are sessions from these dates: ${[...new Set(files.map((name) => name.slice(0, 10)))].join(', ')}.`,
     )
   }
-  const report = writeReport(join(sessionsDir, file), resolve(folder), names)
+  const path = join(sessionsDir, file)
+  const log = new SubmissionLog(submissionsFileOf(path))
+  if (log.skippedLines > 0)
+    out.line(`Skipped ${formatCount(log.skippedLines, 'corrupt lines')} in ${submissionsFileOf(path)}`)
+  // The scores come first, because they don't depend on whether the rest of the session can be read.
+  if (names && log.participants.size > 0) {
+    const { reportScores } = await import('./report-scores.ts')
+    await reportScores(context, path, log, resolve(folder, reportName(path)))
+    out.line()
+  }
+  const report = writeReport(path, resolve(folder), names)
   out.line(`Wrote ${report}`)
   out.line(`The votes are also in ${basename(report, '.html')}.csv, in the same directory.`)
-  for (const other of files.filter((name) => name !== file && name.startsWith(file.slice(0, 10))))
-    out.line(`To report on another session from that day, run: npx peerlab session report ${other.slice(0, 19)}`)
+  if (!names) mentionSubmissions(context, path)
+  for (const other of files.filter((name) => name !== file && name.startsWith(file.slice(0, 10)))) {
+    const remark = existsSync(submissionsFileOf(join(sessionsDir, other))) ? ', which has submissions' : ''
+    out.line(`To report on another session from that day${remark}, run: ${reportCommand(other)}`)
+  }
+}
+
+const reportCommand = (file: string): string => `npx peerlab session report ${basename(file).slice(0, 19)}`
+
+function mentionSubmissions({ out }: Context, file: string): void {
+  if (existsSync(submissionsFileOf(file)))
+    out.line(`The session has submissions. For their names and scores, run: ${reportCommand(file)}`)
 }
 
 /** Reports on each session of a server that has stopped. One that fails doesn't affect the others. */
@@ -47,9 +70,10 @@ export async function reportOnStop(context: Context, sessions: Iterable<Store>):
 }
 
 /** An incomplete file gets no report, which would pass for the whole session's. */
-function tryReport({ out }: Context, session: Store): ExecutionError | undefined {
+function tryReport(context: Context, session: Store): ExecutionError | undefined {
   const file = session.file!
-  const command = `npx peerlab session report ${basename(file).slice(0, 19)}`
+  const command = reportCommand(file)
+  mentionSubmissions(context, file)
   const saveError = session.flush()
   if (saveError !== undefined) {
     const [lost, fix] = existsSync(file)
@@ -59,7 +83,7 @@ function tryReport({ out }: Context, session: Store): ExecutionError | undefined
     return new ExecutionError(problem, fix, saveError)
   }
   try {
-    if (existsSync(file)) out.line(`Session report: ${writeReport(file, sessionsDir)}`)
+    if (existsSync(file)) context.out.line(`Session report: ${writeReport(file, sessionsDir)}`)
     return undefined
   } catch (error) {
     const problem = `The session is saved, but its report couldn't be written: ${reasonOf(error as Error)}.`

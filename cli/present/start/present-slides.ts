@@ -16,6 +16,8 @@ import { presentableDecks } from './decks.ts'
 import { offerLecture } from './offer-lecture.ts'
 import { brandingOf, loadPresentation, type Presentation } from '../plan/presentation.ts'
 import { warnAboutPlan } from '../plan/show-plan.ts'
+// Ctrl+C also ends the esbuild process with which an installed package loads modules, so we can't import this later.
+import { reportOnStop } from '../room/report-room.ts'
 import { markPresented, openSession, wasPresentedLast } from '../room/saved-room.ts'
 import { servedWorkspace } from './running-server.ts'
 import { withStageServer } from './serve-stage.ts'
@@ -163,8 +165,6 @@ async function present(context: Context, request: PresentRequest): Promise<void>
     ).finally(() => sessions.forEach((session) => session.flush()))
     // A session that wasn't shared needs no report, but its presenter still has to learn that it couldn't be saved.
     const reported = [...sessions].filter((session) => shared !== undefined || session.flush() !== undefined)
-    if (reported.length === 0) return
-    const { reportOnStop } = await import('../room/report-room.ts')
     await reportOnStop(context, reported)
   } finally {
     signals.dispose()

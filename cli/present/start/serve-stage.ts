@@ -154,11 +154,14 @@ function labServices() {
     compileSent: async (...args) => await (await import('./compile-for-slide.ts')).compileUpload(...args),
     findExample: async (...args) => await (await board()).findExample(...args),
     previewCode: async (...args) => await (await board()).previewCode(...args),
+    scoreSubmission: async (...args) => await (await board()).scoreSubmission(...args),
     arena: {
       labs: gameLabs().map(({ id }) => id),
       play: async (...args) =>
         await (await import('../../simulate/arena/play-audience-submissions.ts')).playAudienceSubmissions(...args),
     },
   } satisfies Partial<StageOptions>
-  return { options, close: async (): Promise<void> => await (await boardRuns)?.close() }
+  // Ctrl+C can interrupt the import, and then there's nothing to close.
+  const close = async (): Promise<void> => await (await boardRuns?.catch(() => undefined))?.close()
+  return { options, close }
 }

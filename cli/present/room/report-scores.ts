@@ -1,0 +1,113 @@
+/** The part of `peerlab session report` that has the participants' names and scores. */
+import { availableParallelism } from 'node:os'
+import { relative } from 'node:path'
+import { safeLine } from '../../../shared/safe-text.ts'
+import { writeAtomically } from '../../../shared/write-atomically.ts'
+import { bestReceipt, type Receipt, type Score } from '../../../stage/protocol/submissions.ts'
+import { Store } from '../../../stage/session/store.ts'
+import { scoresTable } from '../../../stage/submissions/session-submissions.ts'
+import type { Participant, SubmissionLog } from '../../../stage/submissions/submission-log.ts'
+import { runAll } from '../../class/grade-all.ts'
+import { sandboxed } from '../../class/submission-grader.ts'
+import { BatchProgress } from '../../shared/batch/progress.ts'
+import { exitOnSignals } from '../../shared/batch/stop-signals.ts'
+import type { Context } from '../../shared/context.ts'
+import { csvRows } from '../../shared/csv-cells.ts'
+import { columns, formatArgument, formatCount } from '../../shared/format.ts'
+import { scoreSubmission } from '../board/score-submission.ts'
+import { packSubmissions, participantId, rosterAsCsv } from './submissions-download.ts'
+
+type Results = ReadonlyMap<string, Pick<Receipt, 'score' | 'problem'>>
+
+interface Row {
+  readonly participant: Participant
+  /** The version that counts for each lab. It has a problem instead of a score if the best version is unknown. */
+  readonly counted: readonly (Receipt | undefined)[]
+  readonly total: number | undefined
+}
+
+/** @param base the start of the output files' paths */
+export async function reportScores(context: Context, file: string, log: SubmissionLog, base: string): Promise<void> {
+  const { out } = context
+  const participants = [...log.participants.values()].sort((a, b) => a.name.localeCompare(b.name, 'en'))
+  const labs = [...new Set(participants.flatMap(({ versions }) => versions.map(({ lab }) => lab)))].sort()
+  writeAtomically(`${base}-submissions.zip`, packSubmissions(participants), { mode: 0o600 })
+  writeAtomically(`${base}-roster.csv`, rosterAsCsv(participants), { mode: 0o600 })
+  const results = await completeScores(context, participants, scoresTable(Store.snapshot(file)))
+  const rows = participants.map((participant) => toRow(participant, labs, results))
+  writeAtomically(`${base}-scores.csv`, scoresAsCsv(rows, labs), { mode: 0o600 })
+
+  for (const line of ['', ...columns(toTable(rows, labs)), '', ...rows.flatMap(describeProblems)]) out.line(line)
+  const path = (suffix: string): string => formatArgument(relative('.', `${base}-${suffix}`))
+  out.line(`Each score is the participant's best on the public tests. The table is also in ${path('scores.csv')}`)
+  out.line('For reports and a similarity check, run this. To include hidden tests, add --key <file>.')
+  const inputs = `${path('submissions.zip')} --roster ${path('roster.csv')} --labs ${formatArgument(labs.join())}`
+  out.line(`  npx peerlab class grade ${inputs} --out ${path('grades')}`)
+}
+
+/** Grades the code that the server hasn't. We don't save those scores, because the server may still own the file. */
+async function completeScores(
+  context: Context,
+  participants: readonly Participant[],
+  saved: ReadonlyMap<string, Score>,
+): Promise<Results> {
+  const results = new Map<string, Pick<Receipt, 'score' | 'problem'>>()
+  for (const [digest, score] of saved) results.set(digest, { score })
+  const unscored = participants.flatMap(({ versions }) => versions).filter(({ digest }) => !saved.has(digest))
+  const pending = [...new Map(unscored.map((version) => [version.digest, version])).values()]
+  if (pending.length === 0) return results
+  context.err.line(`Scoring ${formatCount(pending.length, 'submissions')} that the server didn't finish.`)
+  exitOnSignals()
+  const state = () => ({ parts: pending.length, done: results.size - saved.size })
+  const progress = new BatchProgress(context, 'submissions', state)
+  await runAll(
+    pending,
+    { createGrader: sandboxed, jobs: availableParallelism(), signal: new AbortController().signal, progress },
+    scoreSubmission,
+    ({ digest }, result) => results.set(digest, result instanceof Error ? { problem: result.message } : result),
+  )
+  return results
+}
+
+function toRow(participant: Participant, labs: readonly string[], results: Results): Row {
+  const counted = labs.map((lab) => {
+    const versions = participant.versions.filter((version) => version.lab === lab)
+    const receipts = versions.map((version): Receipt => ({ ...version, ...results.get(version.digest) }))
+    const best = bestReceipt(receipts)
+    const hasFullScore = best !== undefined && best.score!.points === best.score!.maxPoints
+    return hasFullScore ? best : (receipts.find(({ score }) => score === undefined) ?? best)
+  })
+  const isKnown = counted.every((receipt) => receipt?.problem === undefined)
+  const total = counted.reduce((sum, receipt) => sum + (receipt?.score?.points ?? 0), 0)
+  return { participant, counted, total: isKnown ? total : undefined }
+}
+
+function toTable(rows: readonly Row[], labs: readonly string[]): string[][] {
+  const hasTotal = labs.length > 1
+  const cells = rows.map(({ participant, counted, total }) => [
+    participantId(participant),
+    safeLine(participant.name),
+    safeLine(participant.id),
+    ...counted.map((receipt) => (receipt === undefined ? '-' : String(receipt.score?.points ?? 'not scored'))),
+    ...(hasTotal ? [String(total ?? '')] : []),
+  ])
+  return [['Participant', 'Name', 'ID or email', ...labs, ...(hasTotal ? ['Total'] : [])], ...cells]
+}
+
+function describeProblems({ participant, counted }: Row): string[] {
+  const problems = new Set(counted.flatMap((receipt) => receipt?.problem ?? []))
+  const id = participantId(participant)
+  return Array.from(problems, (problem) => `Couldn't score ${id}: ${safeLine(problem)} Fix that, and report again.`)
+}
+
+function scoresAsCsv(rows: readonly Row[], labs: readonly string[]): string {
+  const labColumns = labs.flatMap((lab) => [lab, `${lab}/version`, `${lab}/submitted_at`])
+  const cells = rows.map(({ participant, counted, total }) => [
+    participantId(participant),
+    participant.name,
+    participant.id,
+    total,
+    ...counted.flatMap((receipt) => [receipt?.score?.points, receipt?.version, receipt?.submittedAt]),
+  ])
+  return csvRows([['id', 'name', 'id_or_email', 'score', ...labColumns], ...cells])
+}
