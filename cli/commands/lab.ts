@@ -2,6 +2,7 @@ import type { Context } from '../shared/context.ts'
 import { Command } from '../shared/help/command.ts'
 import type { RoomOptions } from '../labs/room.ts'
 import type { CheckOptions } from '../labs/check-lab.ts'
+import type { SubmitOptions } from '../labs/submit-lab.ts'
 import type { ServePage } from '../labs/watch-lab.ts'
 import type { DashboardRequest } from '../present/open/open-dashboard.ts'
 import { collect, noOpenHelp, portHelp } from './common.ts'
@@ -255,8 +256,28 @@ export function labCommand(context: Context): Command {
 
   lab.commandsGroup('Workshop')
   lab
+    .command('submit')
+    .suggestFor('hand-in', 'handin')
+    .summary('Submit your code to the presenter for a grade')
+    .description(`Submit a lab, its helpers, and its challenge to the presenter of a workshop, and print the receipt and
+      the score. Only the presenter sees them. You can submit again, and your best version counts.`)
+    .usage('[lab] [options]')
+    .argument('[lab]', 'The lab to submit, such as 03-gossip (default: the lab you last checked)')
+    .option('--session <address>', presenterAddressHelp)
+    .option('--name <name>', 'Your name, which you only need to give once. Another name counts as another participant.')
+    .option('--id <id>', 'Your student ID or email address, if the presenter asks for it')
+    .details({
+      examples: {
+        'Submit your gossip lab': 'npx peerlab lab submit 03-gossip --session 192.168.1.5:3030 --name "Ada Alder"',
+      },
+    })
+    .action(async (id: string | undefined, options: SubmitOptions) => {
+      const { submitLab } = await import('../labs/submit-lab.ts')
+      await submitLab(context, id, options)
+    })
+  lab
     .command('send')
-    .summary('Send your code to the presenter')
+    .summary('Volunteer your code for the projector')
     .description('Send your code for a lab to the presenter of a workshop, who can run it on the projector.')
     .usage('[lab] [options]')
     .argument('[lab]', 'The lab to send, such as 03-gossip (default: the lab you last checked)')

@@ -1,3 +1,4 @@
+import { passedTasks } from '../grading/report.ts'
 import { exitOnSignals } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { exitCodes } from '../shared/failure.ts'
@@ -5,7 +6,7 @@ import { drawScreen, screenOf } from './check-screen.ts'
 import { LabChecker } from './lab-checker.ts'
 import { ProgressFile } from './progress.ts'
 import { resolveLab } from './resolve-lab.ts'
-import { resolveSession, type RoomOptions } from './room.ts'
+import { resolveSession, suggestResubmitting, type RoomOptions } from './room.ts'
 
 export interface CheckOptions extends RoomOptions {
   /** The language to switch to. */
@@ -19,12 +20,16 @@ export async function checkLab(
   options: CheckOptions = {},
 ): Promise<void> {
   exitOnSignals()
-  resolveSession(options)
+  const session = resolveSession(options)
   const checker = LabChecker.open(out, resolveLab(lab, new ProgressFile()), options.lang)
   if (lab === undefined) checker.noteChangedLabs()
   try {
     const onChange = (): void => out.line(drawScreen(screenOf(checker, out), out, plain))
     await checker.check({ signal: new AbortController().signal, isWatching: false, onChange })
+    const { id } = checker.manifest
+    const tasksPassed = passedTasks(checker.state.report ?? { tasks: [] }).length
+    const suggestion = suggestResubmitting(id, tasksPassed, session?.receipts?.[id])
+    if (suggestion !== undefined) out.line(`\n${suggestion}`)
     const hasPassed = checker.state.report?.tasks.every(({ status }) => status === 'passed')
     process.exitCode = hasPassed ? exitCodes.done : exitCodes.checksFailed
   } finally {

@@ -1,8 +1,11 @@
 import { randomBytes } from 'node:crypto'
-import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { isChallengeId } from '../../course/labs/challenges.ts'
+import { writeAtomically } from '../../shared/write-atomically.ts'
 import type { CheckResult } from '../../stage/protocol/lab-reporter.ts'
 import { labWorkPath, type LabWork } from '../../stage/protocol/messages.ts'
+import { describeImprovement, type Receipt } from '../../stage/protocol/submissions.ts'
 import { UsageError } from '../shared/failure.ts'
 import { workspaceRoot } from '../shared/project.ts'
 import { readText } from '../../shared/read-text.ts'
@@ -14,6 +17,8 @@ export interface LabSession {
   /** See {@link LabWork.from}. */
   readonly from: string
   readonly name?: string | undefined
+  /** By lab, as of the last `lab submit`. A check doesn't wait for the server, so it reads these instead. */
+  readonly receipts?: { readonly [lab: string]: readonly Receipt[] } | undefined
 }
 
 export interface RoomOptions {
@@ -38,10 +43,26 @@ export function resolveSession({ session: address, name }: RoomOptions): LabSess
     address: address === undefined ? saved!.address : parseAddress(address),
     from: saved?.from ?? randomBytes(12).toString('base64url'),
     name: name ?? saved?.name,
+    receipts: saved?.receipts,
   }
-  mkdirSync(dirname(sessionFile), { recursive: true })
-  writeFileSync(sessionFile, JSON.stringify(room))
+  writeAtomically(sessionFile, JSON.stringify(room), { mode: 0o600 })
   return room
+}
+
+export function saveReceipts(lab: string, receipts: readonly Receipt[]): void {
+  const saved = readSavedSession()
+  if (saved === undefined) return
+  writeAtomically(sessionFile, JSON.stringify({ ...saved, receipts: { ...saved.receipts, [lab]: receipts } }))
+}
+
+/** Returns a notice if a check has passed more tasks than any version that the student has submitted. */
+export function suggestResubmitting(
+  lab: string,
+  tasksPassed: number,
+  receipts?: readonly Receipt[],
+): string | undefined {
+  const improvement = isChallengeId(lab) ? undefined : describeImprovement(tasksPassed, receipts)
+  return improvement && `${improvement} Run: npx peerlab lab submit ${lab}`
 }
 
 /**

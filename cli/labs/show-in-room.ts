@@ -1,22 +1,12 @@
 import { once as eventOnce } from 'node:events'
-import { join } from 'node:path'
-import { namesIn } from '../../shared/list-files.ts'
-import { labWorkPath, type LabWork, type LabWorkReceipt } from '../../stage/protocol/messages.ts'
-import type { Context } from '../shared/context.ts'
-import { ExecutionError, UsageError } from '../shared/failure.ts'
-import { readHelpers } from '../../course/labs/lab-directory.ts'
-import { readText } from '../../shared/read-text.ts'
-import { resolveLab } from './resolve-lab.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
-import { workingSource } from '../grading/lab/load-module.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
+import type { Context } from '../shared/context.ts'
+import { labLanguage } from './languages/lab-language.ts'
 import { fileToEdit } from './next-step.ts'
-import { ProgressFile } from './progress.ts'
 import { resolveSession, type LabSession, type RoomOptions } from './room.ts'
+import { currentLab, readLabFiles, requireSession, sendLabWork } from './upload.ts'
 import { onSave } from './watch/on-save.ts'
-
-/** A server on the local network should respond well within this time. */
-const requestTimeoutMs = 10_000
 
 /** The presenter's computer compiles Rust and Go before it responds, and its first build takes a while. */
 const compileTimeoutMs = 180_000
@@ -62,11 +52,6 @@ export async function joinArena(
   stop()
 }
 
-function currentLab(id: string | undefined): Manifest {
-  const progress = new ProgressFile()
-  return resolveLab(id ?? progress.last, progress)
-}
-
 interface Upload {
   /** The label that identifies this participant to the presenter. */
   readonly participant: string
@@ -75,50 +60,9 @@ interface Upload {
 }
 
 async function upload(room: LabSession | undefined, lab: Manifest, command: 'send' | 'join'): Promise<Upload> {
-  const { id } = lab
-  if (room === undefined) {
-    throw new UsageError(
-      'Missing --session address.',
-      `Use the address on the presenter's screen (they can press q to show it): npx peerlab lab ${command} ${id} --session 192.168.1.5:3030`,
-    )
-  }
-  const { from, name } = room
-  const source = workingSource(lab)
-  const files =
-    source === undefined ? readLabFiles(lab) : Object.fromEntries(source.files.map(({ path, text }) => [path, text]))
-  const work = { from, name, lab: id, files, plays: command === 'join' }
-  const { number, problem } = await send(room, work, source === undefined ? requestTimeoutMs : compileTimeoutMs)
+  const session = requireSession(room, `${command} ${lab.id}`)
+  const work = { lab: lab.id, files: readLabFiles(lab), plays: command === 'join' }
+  const { number, problem } = await sendLabWork(session, work, labLanguage(lab) === 'ts' ? undefined : compileTimeoutMs)
+  const { name } = session
   return { participant: name === undefined ? `number ${number}` : `${name}, number ${number}`, problem }
-}
-
-async function send({ address }: LabSession, work: LabWork, timeoutMs: number): Promise<LabWorkReceipt> {
-  const response = await fetch(new URL(labWorkPath, address), {
-    method: 'POST',
-    body: JSON.stringify(work),
-    signal: AbortSignal.timeout(timeoutMs),
-  }).catch((error: unknown) => {
-    throw new ExecutionError(
-      `Couldn't connect to ${address}`,
-      "Check that you're on the presenter's network and that the address matches the one on their screen (they can press q to show it).",
-      error,
-    )
-  })
-  const text = await response.text()
-  if (response.ok && text.startsWith('{')) return JSON.parse(text) as LabWorkReceipt
-  if (response.status !== 409) {
-    throw new ExecutionError(
-      `The server at ${address} isn't a Peerlab session.`,
-      "Check that the address matches the one on the presenter's screen (they can press q to show it).",
-    )
-  }
-  const [reason = '', advice] = text.split('\n')
-  throw new UsageError(reason, advice)
-}
-
-/** Returns the lab's own files and the helpers that they import. The server doesn't accept subdirectories. */
-function readLabFiles(lab: Manifest): NonNullable<LabWork['files']> {
-  const dir = foldersOf(lab.id).work
-  const helpers = readHelpers(dir, lab)
-  const names = namesIn(dir).filter((name) => lab.files.includes(name) || Object.hasOwn(helpers, name))
-  return Object.fromEntries(names.map((name) => [name, readText(join(dir, name))]))
 }

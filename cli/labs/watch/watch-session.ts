@@ -4,7 +4,7 @@ import { safeText } from '../../../shared/safe-text.ts'
 import { helpLimits } from '../../../stage/protocol/lab-board.ts'
 import { LabReporter, type CheckResult, type ReporterStatus } from '../../../stage/protocol/lab-reporter.ts'
 import type { Output } from '../../shared/output.ts'
-import type { LabSession } from '../room.ts'
+import { suggestResubmitting, type LabSession } from '../room.ts'
 
 const prompts = [
   ['name', 'Your name: '],
@@ -14,17 +14,20 @@ const prompts = [
 
 /** Connects `lab watch` to the presenter's lab board. */
 export class WatchSession {
+  readonly #lab: string
   readonly #reporter: LabReporter
   readonly #onChange: () => void
   /** The next request starts from these answers, so that a failed one loses nothing. */
   readonly #answers = { name: '', seat: '', question: '' }
   #status: ReporterStatus = {}
+  #tasksPassed = 0
 
   /** @param onChange called when `notice` changes */
   constructor({ address, from, name = '' }: LabSession, lab: string, onChange: () => void) {
+    this.#lab = lab
     this.#answers.name = name
     this.#onChange = onChange
-    this.#reporter = new LabReporter(address, { from, lab }, (status) => this.#setStatus(status))
+    this.#reporter = new LabReporter(address, { from, lab }, (status) => this.#update(() => (this.#status = status)))
   }
 
   get isWaiting(): boolean {
@@ -32,13 +35,15 @@ export class WatchSession {
   }
 
   get notice(): string | undefined {
-    const { problem, queuePosition, isHelpOffered } = this.#status
+    const { problem, queuePosition, isHelpOffered, submitted } = this.#status
     if (problem !== undefined) return safeText(problem).split('\n')[0]
     if (queuePosition !== undefined) return `You asked for help, and you're number ${Number(queuePosition)} in line.`
-    return isHelpOffered ? 'The presenter is offering to help. Press ? to say where you are.' : undefined
+    if (isHelpOffered) return 'The presenter is offering to help. Press ? to say where you are.'
+    return suggestResubmitting(this.#lab, this.#tasksPassed, submitted?.receipts)
   }
 
   report(result: CheckResult): void {
+    this.#update(() => (this.#tasksPassed = result.passed?.length ?? 0))
     void this.#reporter.report(result)
   }
 
@@ -77,9 +82,9 @@ export class WatchSession {
     this.#reporter.close()
   }
 
-  #setStatus(status: ReporterStatus): void {
+  #update(change: () => unknown): void {
     const before = this.notice
-    this.#status = status
+    change()
     if (this.notice !== before) this.#onChange()
   }
 }

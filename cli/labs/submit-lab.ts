@@ -1,0 +1,98 @@
+import { existsSync } from 'node:fs'
+import { setTimeout as wait } from 'node:timers/promises'
+import { mainLabOf } from '../../course/labs/challenges.ts'
+import { isUntouchedLab } from '../../course/labs/untouched.ts'
+import { safeLine } from '../../shared/safe-text.ts'
+import type { LabWork, LabWorkReceipt } from '../../stage/protocol/messages.ts'
+import { bestReceipt, describeScore, storageNotice, unsupportedNotice } from '../../stage/protocol/submissions.ts'
+import type { Receipt, Submission, Submitted } from '../../stage/protocol/submissions.ts'
+import { challengeFor } from '../grading/challenge.ts'
+import { foldersOf } from '../grading/lab/lab-folders.ts'
+import { findManifest, type Manifest } from '../grading/lab/manifest.ts'
+import type { Context } from '../shared/context.ts'
+import { ExecutionError, UsageError, type CliError } from '../shared/failure.ts'
+import { workspaceRoot } from '../shared/project.ts'
+import { fileToEdit } from './next-step.ts'
+import { resolveSession, saveReceipts, type LabSession } from './room.ts'
+import { currentLab, readLabFiles, requireSession, sendLabWork } from './upload.ts'
+
+export interface SubmitOptions extends Pick<Submission, 'name' | 'id'> {
+  readonly session?: string
+}
+
+const scorePollIntervalMs = 1000
+
+/** Implements `peerlab lab submit`, which stores a lab on the presenter's computer, and waits for its score. */
+export async function submitLab({ out }: Context, labName: string | undefined, options: SubmitOptions): Promise<void> {
+  const lab = findManifest(mainLabOf(currentLab(labName).id))
+  if (!lab.graded) throw new UsageError(`Lab ${lab.id} isn't graded.`, 'To list the labs, run: npx peerlab lab list')
+  // The session's own name is public, so this one stays out of it.
+  const { name, id, ...address } = options
+  const session = requireSession(resolveSession(address), `submit ${lab.id} --name "Your Name"`)
+  const { version, submitted } = await upload(session, lab, { name, id, files: readWork(lab) })
+  const receiptIn = ({ receipts }: Submitted): Receipt => receipts[version - 1]!
+  const who = submitted.id === '' ? submitted.name : `${submitted.name} (${submitted.id})`
+  const time = new Date(receiptIn(submitted).submittedAt).toLocaleString()
+  out.line(safeLine(`The presenter has version ${version} of ${lab.id} from ${who}, received at ${time}.`, 400))
+  out.line(storageNotice)
+  saveReceipts(lab.id, submitted.receipts)
+
+  const isWaiting = (latest: Submitted): boolean => (receiptIn(latest).score ?? receiptIn(latest).problem) === undefined
+  if (isWaiting(submitted))
+    out.line('Waiting for the score. You can press Ctrl+C, because your code is already stored.')
+  let latest: Submitted | undefined = submitted
+  while (latest !== undefined && isWaiting(latest)) latest = await poll(session, lab, version)
+  if (latest === undefined) return out.line('Lost contact with the session. To get the score, run this command again.')
+  saveReceipts(lab.id, latest.receipts)
+  for (const line of describeResult(receiptIn(latest), bestReceipt(latest.receipts))) out.line(safeLine(line, 400))
+}
+
+/** Like a download from the practice site, this leaves out a lab or a challenge that's still the starter. */
+function readWork(lab: Manifest): Submission['files'] {
+  const challenge = challengeFor(lab.id)
+  const edited = (challenge === undefined ? [lab] : [lab, challenge]).filter(
+    ({ id }) => existsSync(foldersOf(id).work) && !isUntouchedLab(workspaceRoot, id),
+  )
+  if (edited.length > 0) return Object.fromEntries(edited.map((each) => [each.id, readLabFiles(each)]))
+  throw new UsageError(`You haven't edited ${fileToEdit(lab)} yet.`, `To start, run: npx peerlab lab watch ${lab.id}`)
+}
+
+async function upload(
+  session: LabSession,
+  lab: Manifest,
+  submission: Submission,
+): Promise<{ version: number; submitted: Submitted }> {
+  const send = (work: Pick<LabWork, 'submission'>): Promise<LabWorkReceipt> =>
+    sendLabWork(session, { lab: lab.id, ...work }).catch((error: CliError) => {
+      throw notSubmitted(lab, error)
+    })
+  if ((submission.name ?? session.name) === undefined && (await send({})).submitted === undefined) {
+    const command = `npx peerlab lab submit ${lab.id} --name "Your Name"`
+    throw new UsageError('Your first submission needs a name, which only the presenter sees.', `Run: ${command}`)
+  }
+  const { version, submitted } = await send({ submission })
+  if (version === undefined || submitted === undefined) throw notSubmitted(lab, { message: unsupportedNotice })
+  return { version, submitted }
+}
+
+function notSubmitted({ id }: Manifest, { message, fix }: Pick<CliError, 'message'> & Partial<CliError>): CliError {
+  const fallback = `If you can't submit, give the presenter a copy of ${foldersOf(id).work} instead.`
+  return new ExecutionError(`Not submitted. ${message}`, fix === undefined ? fallback : `${fix}\n${fallback}`)
+}
+
+/** Returns undefined if the server is unreachable, or has moved on to another session. */
+async function poll(session: LabSession, { id }: Manifest, version: number): Promise<Submitted | undefined> {
+  await wait(scorePollIntervalMs)
+  const { submitted } = (await sendLabWork(session, { lab: id }).catch(() => undefined)) ?? {}
+  return submitted?.receipts[version - 1] && submitted
+}
+
+function describeResult({ score, problem }: Receipt, best: Receipt | undefined): string[] {
+  if (score === undefined) return [`${problem} Your code can be scored later.`]
+  const isBeaten = best!.score!.points > score.points
+  return [
+    `Score: ${describeScore(score)}.`,
+    ...(score.failure === undefined ? [] : [`First failure, in task ${score.failure}`]),
+    ...(isBeaten ? [`Version ${best!.version} still counts, with ${describeScore(best!.score!)}.`] : []),
+  ]
+}
