@@ -1,6 +1,6 @@
 <!-- Leads a student through a lab: one task, its code, and a picture of what that code does. -->
 <script setup lang="ts">
-import { refAutoReset, until, useEventListener, useMediaQuery } from '@vueuse/core'
+import { refAutoReset, until, useMediaQuery } from '@vueuse/core'
 import { computed, nextTick, provide, ref, useTemplateRef, watch } from 'vue'
 import { nodeLab } from '../../network/wire/frames.ts'
 import type { SourceLine } from '../../recording/debugger/tracer.ts'
@@ -48,8 +48,10 @@ import LabStepper from './steps/LabStepper.vue'
 import { intro, nextTask, stepAfter, type Step } from './steps/steps.ts'
 import TaskText from './steps/TaskText.vue'
 import { strings } from './strings.ts'
+import { useCheckKeys } from './use-check-keys.ts'
 import { useDrawer, type DrawerName } from './use-drawer.ts'
 import { useLabNavigation, type Pane } from './use-lab-navigation.ts'
+import { useLabSharing } from './use-lab-sharing.ts'
 import { useWork } from './use-work.ts'
 import SyncNotice from './workspace/SyncNotice.vue'
 
@@ -92,6 +94,7 @@ void until(() => hasDashboard || picture.run.value || picture.problem.value)
     return loadAhead('tools')
   })
 const checks = useTaskCheck(lab, step, labWork)
+const sharing = useLabSharing(lab, labWork, checks)
 // An archive has no results, so we check its code unless the student has edited it since.
 watch(
   () => work.value.loadedAt,
@@ -198,17 +201,11 @@ function proceed(): void {
   else void check()
 }
 
-/** Ctrl+S also checks, for students who are used to `lab watch`. We capture the keys before the editor sees them. */
-function onKey(event: KeyboardEvent): void {
-  if (!(event.ctrlKey || event.metaKey) || event.altKey || !['Enter', 's'].includes(event.key)) return
-  event.preventDefault()
-  event.stopPropagation()
-  if (event.repeat) return
+useCheckKeys((key) => {
   if (isSearchOpen.value) void search.start()
-  else if (event.key === 'Enter') proceed()
+  else if (key === 'Enter') proceed()
   else void check()
-}
-useEventListener('keydown', onKey, { capture: true })
+})
 
 provide(readmeActionsKey, { run: drawer.play, check, open })
 
@@ -244,7 +241,7 @@ defineExpose({ flush: labWork.flush })
         :is-menu="isSmall"
         @go="showStep"
       />
-      <template #actions><RoomButton v-bind="{ lab, labWork, checks }" /></template>
+      <template #actions><RoomButton v-bind="{ lab, labWork, sharing, isResults }" /></template>
     </LabHeader>
     <SyncNotice :lab="lab.id" :lab-work="labWork" />
     <LabTabs
@@ -260,7 +257,7 @@ defineExpose({ flush: labWork.flush })
         v-if="isResults"
         class="whole"
         :class="{ 'is-covered': isDrawerWide }"
-        v-bind="{ lab, labWork, checks, picture, drawer, hasQuiz: extras?.hasQuiz }"
+        v-bind="{ lab, labWork, checks, sharing, picture, drawer, hasQuiz: extras?.hasQuiz }"
       >
         <SearchCard v-if="extras?.hasSearch" :search><SearchButton :search /></SearchCard>
       </ResultsStep>

@@ -4,15 +4,15 @@ import { reactive, ref, useTemplateRef } from 'vue'
 import { messageOf } from '../../shared/contain.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import { allFiles } from '../../ui/labs/code/work.ts'
-import type { TaskCheck } from './checks/use-task-check.ts'
+import { linkTo } from './steps/steps.ts'
 import { strings } from './strings.ts'
-import { useLabSharing } from './use-lab-sharing.ts'
+import type { LabSharing } from './use-lab-sharing.ts'
 import type { LabWork } from './use-work.ts'
 
-const { lab, labWork, checks } = defineProps<{ lab: Lab; labWork: LabWork; checks: TaskCheck }>()
+const { labWork, sharing } = defineProps<{ lab: Lab; labWork: LabWork; sharing: LabSharing; isResults?: boolean }>()
 
 const text = strings.room
-const { reporter, status, currentError } = useLabSharing(lab, labWork, checks)
+const { reporter, status, currentError, improvement } = sharing
 const dialog = useTemplateRef('dialog')
 const answers = reactive({ name: '', seat: '', question: '' })
 const helpProblem = ref('')
@@ -60,6 +60,9 @@ async function sendCode(): Promise<void> {
     >
       {{ status.queuePosition ? text.waiting(status.queuePosition) : text.ask }}
     </button>
+    <a v-if="improvement && !isResults" class="resubmit" :href="linkTo(lab, lab.tasks.length)" :title="improvement">{{
+      strings.submit.reminder
+    }}</a>
     <div v-if="status.isHelpOffered" class="offer" role="alert">
       <p>{{ text.offer }}</p>
       <div class="actions">
@@ -93,6 +96,24 @@ async function sendCode(): Promise<void> {
 </template>
 
 <style scoped>
+.room-button {
+  position: relative;
+}
+/* It appears after a check, which mustn't move the steps. */
+.resubmit {
+  position: absolute;
+  top: 100%;
+  right: 0;
+  color: var(--tone-good);
+  font-size: 13px;
+  white-space: nowrap;
+}
+@media (max-width: 900px) {
+  .resubmit {
+    position: static;
+    display: block;
+  }
+}
 dialog,
 .offer {
   box-sizing: border-box;

@@ -39,14 +39,19 @@ export function relatedLabs(lab: Lab): Lab[] {
   return [lab, ...labs.filter(({ id, challengeOf }) => challengeOf === lab.id || id === lab.challengeOf)]
 }
 
-/** Like {@link download}, for a lab's current files and any work on its related lab. */
+/** Like {@link download}, for one lab. */
 export function downloadLab(lab: Lab, work: Work): Promise<string> {
+  return download(`peerlab-${lab.id}`, filesToSubmit(lab, work))
+}
+
+/** Returns a lab's current files, and any work on its related lab. */
+export function filesToSubmit(lab: Lab, work: Work): FilesByLab {
   const related = relatedLabs(lab)
     .slice(1)
     .map(({ id, starter }) => [id, withStarter(workStore.read(id), starter)] as const)
     .filter(([, { isUntouched }]) => !isUntouched)
   const files = [[lab.id, work] as const, ...related].map(([id, each]) => [id, allFiles(each)])
-  return download(`peerlab-${lab.id}`, Object.fromEntries(files))
+  return Object.fromEntries(files)
 }
 
 /**

@@ -100,6 +100,27 @@ export const strings = {
     hiddenTests:
       'Your instructor’s grader also limits memory to 256 MiB, and may add hidden test cases with other seeds.',
   },
+  submit: {
+    name: 'Your name',
+    id: 'ID or email (optional)',
+    submit: 'Submit to presenter',
+    again: 'Submit again',
+    sending: 'Submitting…',
+    as: 'as',
+    edit: 'Change',
+    otherName: 'You can correct your ID or email, but another name counts as another participant.',
+    bestCounts: 'Your best version counts.',
+    receipt: (version: number, time: Date) => `Version ${version} was received at ${time.toLocaleTimeString()}.`,
+    scoring: 'Waiting for the score…',
+    score: (score: string) => `Score: ${score}.`,
+    notScored: (problem: string) => `${problem} Your code can be scored later.`,
+    counts: (version: number, score: string) => `Version ${version} still counts, with ${score}.`,
+    failure: (failure: string) => `That version’s first failure is in task ${failure}`,
+    failed: (problem: string) => `Not submitted. ${problem}`,
+    download: 'Download your code to give to the presenter',
+    copy: 'Download a copy',
+    reminder: 'Submit your better code',
+  },
   watch: {
     loading: 'Loading your code…',
     searchFailed: 'A run broke your code',
@@ -159,7 +180,7 @@ export const strings = {
   },
   /** Shown only when a presenter is serving this site during a session. */
   room: {
-    privacyNote: 'Until you ask or send code, this page shares only task and rule IDs, without your name.',
+    privacyNote: 'Until you ask, send, or submit, this page shares only task and rule IDs, without your name.',
     ask: 'Ask for help',
     fields: { name: 'Your name', seat: 'Where are you sitting?', question: 'Your question (optional)' },
     helpNote: 'Only the presenter sees these answers and your current error.',

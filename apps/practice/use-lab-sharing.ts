@@ -2,6 +2,7 @@ import { computed, onMounted, onScopeDispose, shallowRef, watch } from 'vue'
 import { headlineText } from '../../course/failures/headline.ts'
 import { hasRun, helpLimits, type FailingTask } from '../../stage/protocol/lab-board.ts'
 import { LabReporter, type ReporterStatus } from '../../stage/protocol/lab-reporter.ts'
+import { describeImprovement } from '../../stage/protocol/submissions.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import type { TaskCheck } from './checks/use-task-check.ts'
 import { getOrCreateToken, isInSession } from './room.ts'
@@ -11,14 +12,20 @@ const clientIdStorageKey = 'peerlab.room.from'
 /** Half-typed code doesn't compile either, so an error has to last before we report it without a check. */
 const compileGraceMs = 20_000
 
+export type LabSharing = ReturnType<typeof useLabSharing>
+
 /** Keeps this browser on the presenter's lab board. Outside a session, `reporter` stays undefined. */
-export function useLabSharing(lab: Lab, { work, source, compileProblem }: LabWork, checks: TaskCheck) {
+export function useLabSharing(lab: Lab, { work, results, source, compileProblem }: LabWork, checks: TaskCheck) {
   const reporter = shallowRef<LabReporter>()
   const status = shallowRef<ReporterStatus>({})
   const currentError = computed(() => {
     const { diagram, message = '' } = checks.failure.value ?? {}
     return (compileProblem.value ?? (diagram ? headlineText(diagram) : message)).slice(0, helpLimits.error)
   })
+  /** A challenge's page gets its lab's receipts, whose tasks aren't its own. */
+  const improvement = computed(() =>
+    lab.graded ? describeImprovement(results.value.passed.length, status.value.submitted?.receipts) : undefined,
+  )
   let isDisposed = false
   let lastReport = ''
   /** The result of the last check whose code compiled. */
@@ -57,5 +64,5 @@ export function useLabSharing(lab: Lab, { work, source, compileProblem }: LabWor
     onCleanup(() => clearTimeout(timer))
   })
 
-  return { reporter, status, currentError }
+  return { reporter, status, currentError, improvement }
 }

@@ -10,7 +10,7 @@ import { allFiles } from '../../../ui/labs/code/work.ts'
 import type { TaskCheck } from '../checks/use-task-check.ts'
 import CodeText from '../CodeText.vue'
 import { sentenceOf } from '../failure/failure.ts'
-import { describeMissing, downloadLab } from '../files.ts'
+import { describeMissing, downloadLab, relatedLabs } from '../files.ts'
 import { postmortemOf } from '../picture/scene-of.ts'
 import type { Picture } from '../picture/use-picture.ts'
 import PostmortemView from '../PostmortemView.vue'
@@ -18,15 +18,18 @@ import SettledPredictions from '../predictions/SettledPredictions.vue'
 import { linkTo, passesCore } from '../steps/steps.ts'
 import { strings } from '../strings.ts'
 import type { Drawer } from '../use-drawer.ts'
+import type { LabSharing } from '../use-lab-sharing.ts'
 import type { LabWork } from '../use-work.ts'
 import LabResults from './LabResults.vue'
 import NextSteps from './NextSteps.vue'
 import ResultSummary from './ResultSummary.vue'
+import SubmitForm from './SubmitForm.vue'
 
-const { lab, labWork, checks } = defineProps<{
+const { lab, labWork, checks, sharing } = defineProps<{
   lab: LoadedLab
   labWork: LabWork
   checks: TaskCheck
+  sharing: LabSharing
   picture: Picture
   drawer: Drawer
   hasQuiz?: boolean | undefined
@@ -65,6 +68,7 @@ const trouble = computed(() => {
 const seedNote = computed(
   () => lab.assignsSeed && results.value.passed.length > 0 && describeScoreSeed(work.value.files[lab.files[0]!]!),
 )
+const canSubmit = computed(() => sharing.reporter.value !== undefined && relatedLabs(lab).some(({ graded }) => graded))
 const missingNote = computedAsync(() => describeMissing(lab.id, allFiles(work.value)))
 const [DefineStanding, Standing] = createReusableTemplate()
 const postmortem = postmortemOf(lab)
@@ -89,12 +93,15 @@ const hasOpenPrediction = computed(() =>
         >
           {{ strings.results.checkAgain }}
         </button>
-        <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ strings.results.download }}</button>
+        <button type="button" class="text-link" @click="downloadLab(lab, work)">
+          {{ canSubmit ? strings.submit.copy : strings.results.download }}
+        </button>
       </div>
       <p class="soft note">{{ [strings.results.hiddenTests, seedNote].filter(Boolean).join(' ') }}</p>
       <p v-if="missingNote" class="trouble">{{ missingNote }}</p>
     </DefineStanding>
     <p v-if="trouble" class="trouble" role="alert"><CodeText :text="trouble" /></p>
+    <SubmitForm v-if="canSubmit" :class="{ remaining: !isCoreDone }" v-bind="{ lab, work, sharing }" />
     <LabResults
       v-if="isCoreDone"
       v-bind="{ lab, picture, code }"

@@ -1,0 +1,129 @@
+<!-- During a session, submits the lab to the presenter, and shows the receipt and the score. -->
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import { messageOf } from '../../../shared/contain.ts'
+import { bestReceipt, describeScore, storageNotice, unsupportedNotice } from '../../../stage/protocol/submissions.ts'
+import type { Lab } from '../../../ui/labs/code/labs.ts'
+import type { Work } from '../../../ui/labs/code/work.ts'
+import { downloadLab, filesToSubmit } from '../files.ts'
+import { strings } from '../strings.ts'
+import type { LabSharing } from '../use-lab-sharing.ts'
+
+const { lab, work, sharing } = defineProps<{ lab: Lab; work: Work; sharing: LabSharing }>()
+
+const text = strings.submit
+const { reporter, status, improvement } = sharing
+const submitted = computed(() => status.value.submitted)
+const identity = reactive({ name: '', id: '' })
+const isEditing = ref(false)
+const asksForName = computed(() => isEditing.value || submitted.value === undefined)
+const isSending = ref(false)
+const problem = ref('')
+/** Code that was submitted before gets its earlier version back. */
+const sentVersion = ref<number>()
+const receipts = computed(() => submitted.value?.receipts ?? [])
+const receipt = computed(
+  () => receipts.value.find(({ version }) => version === sentVersion.value) ?? receipts.value.at(-1),
+)
+const better = computed(() => {
+  const best = bestReceipt(receipts.value)
+  return best?.score && receipt.value?.score && best.score.points > receipt.value.score.points ? best : undefined
+})
+
+function edit(): void {
+  const { name, id } = submitted.value!
+  Object.assign(identity, { name, id })
+  isEditing.value = true
+}
+
+async function submit(): Promise<void> {
+  if (isSending.value) return
+  isSending.value = true
+  problem.value = ''
+  const { name, id } = asksForName.value ? identity : submitted.value!
+  try {
+    const { version } = await reporter.value!.send({ submission: { name, id, files: filesToSubmit(lab, work) } })
+    if (version === undefined) throw new Error(unsupportedNotice)
+    sentVersion.value = version
+    isEditing.value = false
+  } catch (error) {
+    problem.value = messageOf(error)
+  } finally {
+    isSending.value = false
+  }
+}
+</script>
+
+<template>
+  <form class="submit-form panel" :aria-label="text.submit" @submit.prevent="submit">
+    <div class="row">
+      <template v-if="asksForName">
+        <label
+          >{{ text.name }}<input v-model="identity.name" name="name" autocomplete="name" dir="auto" required
+        /></label>
+        <label>{{ text.id }}<input v-model="identity.id" name="id" dir="auto" /></label>
+      </template>
+      <button type="submit" class="button" :class="{ 'is-main': !receipt || improvement }" :aria-busy="isSending">
+        {{ isSending ? text.sending : receipt ? text.again : text.submit }}
+      </button>
+      <p v-if="!asksForName">
+        {{ text.as }} <bdi>{{ submitted!.name }}</bdi> <bdi v-if="submitted!.id">({{ submitted!.id }})</bdi> {{ ' '
+        }}<button type="button" class="text-link" @click="edit">{{ text.edit }}</button>
+      </p>
+      <p role="status">
+        <template v-if="receipt">
+          {{ text.receipt(receipt.version, new Date(receipt.submittedAt)) }}
+          <b v-if="receipt.score">{{ text.score(describeScore(receipt.score)) }}</b>
+          <template v-else>{{ receipt.problem ? text.notScored(receipt.problem) : text.scoring }}</template>
+          {{ better && text.counts(better.version, describeScore(better.score!)) }}
+        </template>
+      </p>
+    </div>
+    <p v-if="improvement" class="improvement" role="status">{{ improvement }}</p>
+    <p v-else-if="receipt?.score?.failure">{{ text.failure(receipt.score.failure) }}</p>
+    <p v-if="problem" class="trouble" role="alert">
+      {{ text.failed(problem) }}
+      <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ text.download }}</button>
+    </p>
+    <p class="soft">{{ isEditing ? text.otherName : `${text.bestCounts} ${storageNotice}` }}</p>
+  </form>
+</template>
+
+<style scoped>
+.submit-form {
+  display: grid;
+  padding: 8px 14px;
+  margin: 6px 0;
+  font-size: 15px;
+  gap: 4px;
+  overflow-wrap: anywhere;
+}
+.row,
+label {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 8px;
+}
+.row {
+  column-gap: 16px;
+}
+p {
+  margin: 0;
+}
+.soft {
+  font-size: 14px;
+}
+.improvement {
+  color: var(--tone-good);
+  font-weight: 600;
+}
+input {
+  width: 170px;
+  padding: 4px 10px;
+  border: 1px solid var(--soft);
+  border-radius: 8px;
+  background: var(--paper);
+  font-size: 16px;
+}
+</style>
