@@ -103,7 +103,7 @@ export const strings = {
   submit: {
     name: 'Your name',
     id: 'ID or email (optional)',
-    submit: 'Submit to presenter',
+    submit: 'Submit for a grade',
     again: 'Submit again',
     sending: 'Submitting…',
     as: 'as',

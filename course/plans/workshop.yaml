@@ -58,6 +58,7 @@ agenda:
       - **SAY** Afterward, we'll run your code on the big screen. To volunteer yours, press “Ask for help”, and then “Send to presenter”.
       - **DO** With `--share`, the lab board opens here. Go to whoever asked for help, and click “Show this bug” when several people are stuck on one rule.
       - **DO** With five minutes left, ask for volunteers again. In a terminal, they run `npx peerlab lab send`. When time is up, click “Slides”.
+      - **DO** If you want grades, have everyone press “Submit for a grade” in Results, or run `npx peerlab lab submit`.
   - module: 03-gossip
     title: Run your code
     only:
