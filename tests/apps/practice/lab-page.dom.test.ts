@@ -123,7 +123,7 @@ test.each([
   await graders.find(({ order }) => order.kind === 'judge').say({ kind, message: 'An error' })
   await settle()
   expect(page.get('.score').text()).toBe(score)
-  expect(page.getComponent({ name: 'RoomButton' }).props('checks').outcome.value.failure.rule).toBe(rule)
+  expect(page.getComponent({ name: 'CheckBar' }).props('checks').outcome.value.failure.rule).toBe(rule)
 })
 
 test("a compiler that can't start establishes no score, and isn't reported as the student's error", async () => {
@@ -134,7 +134,7 @@ test("a compiler that can't start establishes no score, and isn't reported as th
   const { page } = await open('results')
   await settle()
   expect(page.get('.score').text()).toBe('No score yet not checked')
-  expect(page.getComponent({ name: 'RoomButton' }).props('checks').outcome.value.failure.rule).toBe('code/checker')
+  expect(page.getComponent({ name: 'CheckBar' }).props('checks').outcome.value.failure.rule).toBe('code/checker')
 })
 
 test('clears a failure once newer code passes the task elsewhere', async () => {

@@ -1,7 +1,8 @@
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
-import { ref } from 'vue'
+import { h, ref } from 'vue'
 import { strings } from '../../../apps/practice/strings.ts'
+import { mockModules } from '../../ui/support/mock-modules.ts'
 import { click, pass, settle } from '../../ui/support/page.ts'
 
 const files = { 'alpha.ts': '// mine' }
@@ -20,10 +21,25 @@ async function open(path = '/practice/') {
     }
     return Response.json({ number: 4, ...server.receipt })
   })
+  mockModules({ '/ui/labs/code/labs.ts': { labs: [] } })
   const { default: RoomButton } = await import('../../../apps/practice/RoomButton.vue')
-  const labWork = { work: ref({ files, passed: [] }), source: ref(''), compileProblem: ref() }
+  const { default: SubmitForm } = await import('../../../apps/practice/results/SubmitForm.vue')
+  const { useLabSharing } = await import('../../../apps/practice/use-lab-sharing.ts')
+  const lab = { id: 'alpha', graded: true, tasks: [{ id: 'send' }] }
+  const labWork = {
+    work: ref({ files, passed: [] }),
+    results: ref({ passed: [] }),
+    source: ref(''),
+    compileProblem: ref(),
+  }
   const checks = { outcome: ref(), refusalRule: ref('code/compile'), failure: ref({ message: 'Sent twice' }) }
-  const page = mount(RoomButton, { props: { lab: { id: 'alpha', tasks: [{ id: 'send' }] }, labWork, checks } })
+  const page = mount({
+    setup() {
+      const sharing = useLabSharing(lab, labWork, checks)
+      const form = () => sharing.reporter.value && h(SubmitForm, { lab, work: labWork.work.value, sharing })
+      return () => h('div', [h(RoomButton, { lab, labWork, sharing }), form()])
+    },
+  })
   await settle()
   const check = async () => {
     checks.outcome.value = { failure }
@@ -94,4 +110,46 @@ test('a request for help includes the error, and can be sent again if it fails',
   await settle()
   expect(requests.at(-1)).toEqual({ help: { name: '', seat: 'Row 2', question: '', error: 'Sent twice' } })
   expect(page.text()).toContain(strings.room.waiting(3))
+})
+
+const receipt = { version: 1, submittedAt: '2027-01-09T10:00:00.000Z' }
+const receiptWith = (score?: object) => ({ submitted: { name: 'Ada', id: '', receipts: [{ ...receipt, score }] } })
+
+test('a submission asks for the name once, and shows the receipt and then the score', async () => {
+  const { page, requests, server } = await open()
+  const form = page.get('.submit-form')
+  await form.get('[name=name]').setValue('Ada')
+  server.receipt = { version: 1, ...receiptWith() }
+  await form.trigger('submit')
+  await settle()
+  expect(requests.at(-1)).toEqual({ submission: { name: 'Ada', id: '', files: { alpha: files } } })
+  expect([form.find('input').exists(), form.text()]).toEqual([false, expect.stringContaining(strings.submit.scoring)])
+  server.receipt = receiptWith({ points: 40, maxPoints: 100, tasksPassed: 1 })
+  await pass(5000)
+  server.isUp = false
+  await pass(5000)
+  expect(form.text(), 'also during an outage').toContain('Score: 40 of 100 points.')
+})
+
+test.each([
+  ['is unreachable', false],
+  ['ignores submissions', true],
+])('a server that %s gives no receipt, so the form offers a download', async (_, isUp) => {
+  const { page, server } = await open()
+  server.isUp = isUp
+  await page.get('.submit-form').trigger('submit')
+  await settle()
+  expect(page.get('.submit-form [role=alert]').text()).toMatch(/^Not submitted\..*Download your code/)
+})
+
+test('says when the code passes more tasks than any submitted version', async () => {
+  const { page, server, labWork } = await open()
+  server.receipt = receiptWith({ points: 40, maxPoints: 100, tasksPassed: 1 })
+  labWork.results.value = { passed: ['send'] }
+  await pass(5000)
+  expect(page.text()).not.toContain(strings.submit.reminder)
+  labWork.results.value = { passed: ['send', 'repair'] }
+  await settle()
+  expect(page.text()).toContain(strings.submit.reminder)
+  expect(page.get('.submit-form').text()).toContain('(2 instead of 1)')
 })

@@ -54,6 +54,7 @@ async function open(
     lab,
     labWork,
     checks: { failure, isCompiling: ref(false), isRunning: ref(false), isOutdated: ref(outdated !== undefined) },
+    sharing: { reporter: ref() },
     picture,
     drawer: {},
     hasQuiz,

@@ -1,10 +1,11 @@
 import fs, { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { syncBuiltinESMExports } from 'node:module'
+import { registerHooks, syncBuiltinESMExports, type ModuleHooks } from 'node:module'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { presentSlides } from '../../../../cli/present/start/present-slides.ts'
 import { withStageServer, type ServeOptions } from '../../../../cli/present/start/serve-stage.ts'
 import { sessionsDir } from '../../../../cli/present/room/saved-room.ts'
 import { Store } from '../../../../stage/session/store.ts'
+import { SessionSubmissions } from '../../../../stage/submissions/session-submissions.ts'
 import { unusedPort } from '../../support/ports.ts'
 import { terminal } from '../../support/terminal.ts'
 
@@ -103,10 +104,26 @@ test("a report that can't be written leaves the earlier one whole", async () => 
   expect([...filesOf('.html'), ...filesOf('.csv')]).toEqual(earlier)
 })
 
-test("the report leaves out participants' names", async () => {
-  await present((open) => vote(open(false), 1))
+test("the report says that there are submissions, but leaves out participants' names", async () => {
+  await present(async (open) => {
+    const store = open(false)
+    vote(store, 1)
+    const files = { '03-gossip': { 'gossip.ts': '' } }
+    await new SessionSubmissions(store, undefined).add('computer', '03-gossip', { name: 'Ann', files })
+  })
   expect(reportedVotes()).toEqual([1])
+  expect(filesOf('.html').join()).toContain('Participants submitted labs.')
   expect([...filesOf('.html'), ...filesOf('.csv')].join()).not.toContain('Ann')
+})
+
+test('the report needs no import after Ctrl+C, which also ends the esbuild that loads an installed package', async () => {
+  const resolve = (): never => {
+    throw new Error('The service is no longer running')
+  }
+  let hooks: ModuleHooks | undefined
+  const error = await present((open) => (vote(open(false), 1), (hooks = registerHooks({ resolve }))))
+  hooks!.deregister()
+  expect([error, reportedVotes()]).toEqual([undefined, [1]])
 })
 
 test("a second Ctrl+C can't end the process before it has saved", async () => {

@@ -1,0 +1,218 @@
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { labBoardsEntry } from '../../../stage/protocol/lab-board.ts'
+import { labWorkPath } from '../../../stage/protocol/messages.ts'
+import { Store } from '../../../stage/session/store.ts'
+import { storageLimits, SubmissionLog, submissionsFileOf } from '../../../stage/submissions/submission-log.ts'
+import { createTempDir } from '../../support/temp-dir.ts'
+import { openRoom, type RoomOptions } from '../support/room.ts'
+
+const lab = '03-gossip'
+const filesOf = (code: string) => ({ [lab]: { 'gossip.ts': code } })
+const timeAt = (minute: number) => `2027-01-09T10:0${minute}:00.000Z`
+const scoreOf = (points: number) => ({ points, maxPoints: 100, tasksPassed: points / 10 })
+/** Each test's code is the number of points that it earns. */
+const scoreSubmission = async ({ files }) => ({ score: scoreOf(Number(files[lab]['gossip.ts'])) })
+
+let sessionFile: string
+let logFile: string
+beforeEach(() => {
+  sessionFile = join(createTempDir(), 'session.jsonl')
+  logFile = submissionsFileOf(sessionFile)
+  vi.setSystemTime(timeAt(0))
+  return () => vi.useRealTimers()
+})
+
+async function open(options: RoomOptions = {}) {
+  const labs = ['00-hello', lab, `${lab}-challenge`]
+  const room = await openRoom({ labs, store: () => new Store(sessionFile), ...options })
+  onTestFinished(() => room.close().catch(() => {}))
+  /** Resolves to the receipt, or to the reason for a refusal. */
+  const post = async (work: object) => {
+    const response = await fetch(room.url + labWorkPath, { method: 'POST', body: JSON.stringify({ lab, ...work }) })
+    return response.ok ? await response.json() : await response.text()
+  }
+  const submit = (from: string, code: string, identity: object = { name: 'Ada' }) =>
+    post({ from, submission: { ...identity, files: filesOf(code) } })
+  return { room, post, submit, status: async (from: string) => (await post({ from })).submitted }
+}
+
+const stored = () =>
+  Array.from(new SubmissionLog(logFile).participants.values(), ({ name, id, versions }) => [
+    name,
+    id,
+    ...versions.map(({ files }) => files[lab]['gossip.ts']),
+  ])
+
+function silenceErrors() {
+  const spy = vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => spy.mockRestore())
+  return spy
+}
+
+test('every version gets a receipt and a score, and the same code keeps its first time', async () => {
+  const { submit, status } = await open({ scoreSubmission })
+  await submit('one', '40\n', { name: 'Ada', id: 's1', submittedAt: '2020-01-01T00:00:00.000Z' })
+  vi.setSystemTime(timeAt(1))
+  await submit('one', '20', {})
+  vi.setSystemTime(timeAt(2))
+  expect(await submit('one', '40\r\n', {})).toMatchObject({ version: 1 })
+  expect(await status('one')).toEqual({
+    name: 'Ada',
+    id: 's1',
+    receipts: [
+      { version: 1, submittedAt: timeAt(0), score: scoreOf(40) },
+      { version: 2, submittedAt: timeAt(1), score: scoreOf(20) },
+    ],
+  })
+})
+
+test("claiming someone's name and ID neither reveals nor changes their work", async () => {
+  const { submit, status } = await open()
+  await submit('one', '40', { name: 'Ada', id: 's1' })
+  const { computer } = JSON.parse(readFileSync(logFile, 'utf8').split('\n')[1]!)
+  expect([await status('two'), await status(computer)]).toEqual([undefined, undefined])
+  expect((await submit('two', '10', { name: 'Ada', id: 's1' })).submitted.receipts).toHaveLength(1)
+  expect(stored()).toEqual([
+    ['Ada', 's1', '40'],
+    ['Ada', 's1', '10'],
+  ])
+})
+
+test('on a shared computer, another name is another participant, but a new ID is a correction', async () => {
+  const { submit } = await open()
+  await submit('one', '40', { name: 'ada', id: 'typo' })
+  await submit('one', '10', { name: 'Bob' })
+  expect(await submit('one', '40', { name: 'Ada', id: 's1' })).toMatchObject({ version: 1 })
+  expect(stored()).toEqual([
+    ['Ada', 's1', '40'],
+    ['Bob', '', '10'],
+  ])
+})
+
+test('the board counts the participants, and no window or slide gets a name or the code', async () => {
+  const { room, submit } = await open({ scoreSubmission })
+  const [presenter, audience] = [await room.presenter(), await room.window()]
+  for (const [from, code] of Object.entries({ one: '4321', two: '8765' })) await submit(from, code)
+  await submit('one', '9876')
+  const boards = await presenter.until((all) => all[0]?.submitted === 2, labBoardsEntry)
+  expect(boards).toMatchObject([{ lab, submitted: 2, sentCode: [] }])
+  const shown = [
+    [...presenter.state],
+    [...audience.state],
+    await (await fetch(`${room.url}/lab-code/${lab}.json`)).text(),
+  ]
+  expect(JSON.stringify(shown)).not.toMatch(/Ada|"4321"|"8765"|"9876"/)
+  expect(readFileSync(sessionFile, 'utf8')).not.toContain('Ada')
+})
+
+test("a challenge's page submits its lab", async () => {
+  const { post, status } = await open()
+  const files = { [`${lab}-challenge`]: { 'broadcast.ts': '' } }
+  await post({ from: 'one', lab: `${lab}-challenge`, submission: { name: 'Ada', files } })
+  expect((await status('one')).receipts).toEqual([{ version: 1, submittedAt: timeAt(0) }])
+})
+
+test.each([
+  ['no name', { name: ' \u202e' }, 'A submission needs your name.'],
+  ['a long ID', { id: 'x'.repeat(101) }, 'Your ID has 101 characters, but the limit is 100.'],
+  ['no files', { files: {} }, 'A submission needs 1 to 100 files, but this one has 0.'],
+  ['another lab', { files: { '05-eclipse': { 'a.ts': '' } } }, `can't include "05-eclipse"`],
+  ['a path that leaves the lab', { files: { [lab]: { '../bob/gossip.ts': '' } } }, "isn't a valid name"],
+  ['an archive', { files: { [lab]: { 'more.zip': '' } } }, "isn't a valid name"],
+  ['too much code', { files: filesOf('x'.repeat(100_000)) }, 'The request is too long'],
+])('refuses a submission with %s', async (_, change, reason) => {
+  const { post } = await open()
+  expect(await post({ from: 'one', submission: { name: 'Ada', files: filesOf('1'), ...change } })).toContain(reason)
+  expect(stored()).toEqual([])
+})
+
+test("refuses an ungraded lab, and a rehearsal's way into a session that isn't shared", async () => {
+  const submission = { name: 'Ada', files: { '00-hello': { 'hello.ts': '' } } }
+  expect(await (await open()).post({ from: 'one', lab: '00-hello', submission })).toBe("Lab 00-hello isn't graded.")
+  const { post } = await open({ shared: undefined })
+  expect(await post({ from: 'one', submission, simulated: { headStartMs: 0 } })).toBe("A rehearsal can't submit code.")
+})
+
+test.each([
+  ['computer', 'versions', 2, 'one'],
+  ['computer', 'bytes', 400, 'one'],
+  ['session', 'versions', 2, 'two'],
+  ['session', 'bytes', 400, 'two'],
+])("a %s's limit on %s refuses new code, but not a repeat", async (scope, unit, limit, from) => {
+  const before = storageLimits[scope][unit]
+  storageLimits[scope][unit] = limit
+  onTestFinished(() => void (storageLimits[scope][unit] = before))
+  const { submit } = await open()
+  await submit('one', '10')
+  await submit('one', '20')
+  expect(await submit(from, '30', { name: 'Bob' })).toContain(`This ${scope} has reached its limit`)
+  expect(await submit('one', '10')).toMatchObject({ version: 1 })
+  expect(stored()).toEqual([['Ada', '', '10', '20']])
+})
+
+test('a failed write gets no receipt, and the presenter is told', async () => {
+  const errors = silenceErrors()
+  const { submit, status } = await open()
+  mkdirSync(logFile)
+  expect(await submit('one', '10')).toContain("couldn't store your code")
+  expect(await status('one')).toBeUndefined()
+  expect(errors.mock.calls).toEqual([[expect.stringContaining("Couldn't store a submission")]])
+})
+
+test('a log that was deleted is written again whole', async () => {
+  const { submit } = await open()
+  await submit('one', '10')
+  rmSync(logFile)
+  await submit('one', '20')
+  expect(stored()).toEqual([['Ada', '', '10', '20']])
+})
+
+test('a restart keeps the receipts and scores, skips a torn line, and scores the rest', async () => {
+  const first = await open({
+    scoreSubmission: (version) => (version.version === 1 ? scoreSubmission(version) : new Promise(() => {})),
+  })
+  await first.submit('one', '10')
+  await first.submit('one', '20')
+  await first.room.close()
+  appendFileSync(logFile, '{"computer":"torn')
+  const scorer = vi.fn<typeof scoreSubmission>(scoreSubmission)
+  const { submit, status } = await open({ scoreSubmission: scorer })
+  await submit('one', '30')
+  expect((await status('one')).receipts.map(({ score }) => score.points)).toEqual([10, 20, 30])
+  expect(scorer.mock.calls.map(([{ version }]) => version)).toEqual([2, 3])
+  expect(stored()).toEqual([['Ada', '', '10', '20', '30']])
+})
+
+test("a grader's failure gives no score, and its message stays with the presenter", async () => {
+  silenceErrors()
+  const { submit, status } = await open({ scoreSubmission: () => Promise.reject(new Error('/home/me is gone')) })
+  await submit('one', '10')
+  expect((await status('one')).receipts).toEqual([
+    { version: 1, submittedAt: timeAt(0), problem: "The presenter's grader failed." },
+  ])
+})
+
+test("one participant's many versions wait behind another's first", async () => {
+  const running = []
+  const { submit } = await open({
+    scoreSubmission: ({ files }) => new Promise((resolve) => running.push({ files, resolve })),
+  })
+  for (let points = 1; points <= 6; points++) await submit('one', String(points))
+  await submit('two', '99')
+  running[0].resolve({ score: scoreOf(1) })
+  await submit('two', '99')
+  expect(running.at(-1).files).toEqual(filesOf('99'))
+})
+
+test('opens a log in format 1, and leaves a newer one alone', async () => {
+  const entry = { computer: 'c', name: 'Ada', id: 's1', lab, submittedAt: timeAt(0), files: filesOf('10') }
+  writeFileSync(logFile, `{"peerlab":"submissions","version":1}\n${JSON.stringify(entry)}\n`)
+  expect(stored()).toEqual([['Ada', 's1', '10']])
+  const newer = '{"peerlab":"submissions","version":2}\n'
+  writeFileSync(logFile, newer)
+  silenceErrors()
+  expect(await (await open()).submit('one', '20')).toBe("This session can't store submissions.")
+  expect(readFileSync(logFile, 'utf8')).toBe(newer)
+})
