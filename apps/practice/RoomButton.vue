@@ -112,6 +112,7 @@ async function sendCode(): Promise<void> {
   .resubmit {
     position: static;
     display: block;
+    text-align: right;
   }
 }
 dialog,

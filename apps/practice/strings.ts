@@ -115,11 +115,11 @@ export const strings = {
     score: (score: string) => `Score: ${score}.`,
     notScored: (problem: string) => `${problem} Your code can be scored later.`,
     counts: (version: number, score: string) => `Version ${version} still counts, with ${score}.`,
-    failure: (failure: string) => `That version’s first failure is in task ${failure}`,
+    failure: (version: number, failure: string) => `Version ${version} fails task ${failure}`,
     failed: (problem: string) => `Not submitted. ${problem}`,
     download: 'Download your code to give to the presenter',
     copy: 'Download a copy',
-    reminder: 'Submit your better code',
+    reminder: 'Improved: resubmit',
   },
   watch: {
     loading: 'Loading your code…',

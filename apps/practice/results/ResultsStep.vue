@@ -176,6 +176,24 @@ const hasOpenPrediction = computed(() =>
   max-width: 720px;
   margin: auto;
 }
+/* The picture gives up the form's height, so that it stays in view. */
+.results-step:has(> .submit-form) {
+  display: flex;
+  flex-direction: column;
+}
+.results-step > .submit-form ~ * {
+  min-height: auto;
+  flex: 1 0 auto;
+  margin-top: 12px;
+}
+.results-step:has(> .submit-form) > .remaining {
+  box-sizing: border-box;
+  width: 100%;
+  margin-bottom: 0;
+}
+.submit-form.remaining {
+  margin-top: 0;
+}
 li {
   margin: 8px 0;
 }

@@ -79,8 +79,11 @@ async function submit(): Promise<void> {
         </template>
       </p>
     </div>
-    <p v-if="improvement" class="improvement" role="status">{{ improvement }}</p>
-    <p v-else-if="receipt?.score?.failure">{{ text.failure(receipt.score.failure) }}</p>
+    <!-- If the sandbox rejects code that passes here, only its own failure can say why. -->
+    <p v-if="improvement" role="status">
+      <b class="improvement">{{ improvement }}</b>
+      {{ receipt?.score?.failure && text.failure(receipt.version, receipt.score.failure) }}
+    </p>
     <p v-if="problem" class="trouble" role="alert">
       {{ text.failed(problem) }}
       <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ text.download }}</button>
@@ -93,7 +96,6 @@ async function submit(): Promise<void> {
 .submit-form {
   display: grid;
   padding: 8px 14px;
-  margin: 6px 0;
   font-size: 15px;
   gap: 4px;
   overflow-wrap: anywhere;
@@ -106,7 +108,7 @@ label {
   gap: 4px 8px;
 }
 .row {
-  column-gap: 16px;
+  column-gap: 12px;
 }
 p {
   margin: 0;
@@ -116,10 +118,9 @@ p {
 }
 .improvement {
   color: var(--tone-good);
-  font-weight: 600;
 }
 input {
-  width: 170px;
+  width: 140px;
   padding: 4px 10px;
   border: 1px solid var(--soft);
   border-radius: 8px;
