@@ -1,5 +1,5 @@
 /** Uploads a lab's files to the presenter, for the projector, the arena, or a grade. */
-import { join, posix } from 'node:path'
+import { join } from 'node:path'
 import type { SubmittedFiles } from '../../compiler/labs/lab-code.ts'
 import { readHelpers } from '../../course/labs/lab-directory.ts'
 import { namesIn } from '../../shared/list-files.ts'
@@ -31,11 +31,10 @@ export function requireSession(session: LabSession | undefined, command: string)
   )
 }
 
-/** Returns the files of the language that the student works in, with their helpers, by path in the lab's directory. */
+/** Returns the files of the language that the student works in, with their helpers, by path from the main file. */
 export function readLabFiles(lab: Manifest): SubmittedFiles {
   const source = workingSource(lab)
-  if (source !== undefined)
-    return Object.fromEntries(source.files.map(({ path, text }) => [posix.join(source.dir, path), text]))
+  if (source !== undefined) return Object.fromEntries(source.files.map(({ path, text }) => [path, text]))
   const dir = foldersOf(lab.id).work
   const names = namesIn(dir).filter((name) => lab.files.includes(name))
   return { ...Object.fromEntries(names.map((name) => [name, readText(join(dir, name))])), ...readHelpers(dir, lab) }
