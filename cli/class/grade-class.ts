@@ -17,6 +17,7 @@ import type { GradingPlan } from './plan-grading.ts'
 import { ungradedTopic } from './grades/lab-messages.ts'
 import { describeMessages } from './messages/describe.ts'
 import { printNotes, printQuestions } from './messages/print.ts'
+import { hasPlatform } from './outputs/upload-list.ts'
 import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { readSnapshot, stateFile } from './history/state.ts'
 import { labAssignments, listUploaded } from './term/assignment.ts'
@@ -79,7 +80,8 @@ function printDryRun({ out }: Context, plan: GradingPlan): void {
   printNotes(out, entries)
   for (const line of describeSchedule(term)) out.line(line)
   if (error !== undefined) throw error
-  if (printQuestions(out, entries, true)) process.exitCode ??= exitCodes.checksFailed
+  const options = { hasPlatform: hasPlatform(term), isDryRun: true }
+  if (printQuestions(out, entries, options)) process.exitCode ??= exitCodes.checksFailed
 }
 
 /** A shard discards other shards' work, so it must not write to another shard's directory. */

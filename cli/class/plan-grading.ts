@@ -113,11 +113,6 @@ export async function planGrading(
   const notes = [
     ...describeOldRevisions(manifests, (choice) => spell('revision', choice)),
     ...describeTests(term, manifests, key),
-    ...(options.oralExams && !oralExams
-      ? [
-          'Not making oral exam sheets, because without a key, students could compute their own answers. Add --key to get them.',
-        ]
-      : []),
   ]
   const messages = [
     ...check.messages,

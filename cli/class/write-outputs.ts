@@ -15,7 +15,8 @@ import { OwnedFiles } from './outputs/owned-files.ts'
 import type { ReplaceLabs } from './outputs/platform-export.ts'
 import { renderSummaryAndExams } from './outputs/render-pages.ts'
 import { renderReports } from './outputs/render-reports.ts'
-import { listUploads, type UploadList } from './outputs/upload-list.ts'
+import { scoreTable } from './outputs/score-table.ts'
+import { hasPlatform, listUploads, type UploadList } from './outputs/upload-list.ts'
 import type { ClassReading } from './reread-class.ts'
 import { importable } from './roster/platform-sheets.ts'
 import type { StoredTerm } from './term/assignment.ts'
@@ -37,6 +38,7 @@ export interface OutputResult extends FinalGrades, Pick<ClassReading, 'whyOutdat
   /** The keys of the notes that an earlier command has printed. */
   readonly seenNotes: readonly string[]
   readonly uploads: UploadList
+  readonly hasPlatform: boolean
 }
 
 /** Writes the reports, gradebooks, summary page, and prepared oral exams, and records them in the class's history. */
@@ -89,20 +91,31 @@ export function writeOutputs(state: ClassState, out: string, options: OutputOpti
   const updated = { ...history, written: [...files.keys()], announced, letterScales, students, seenNotes, formerKey }
   directory.save((fileHashes) => state.store({ ...stored, history: { ...updated, fileHashes } }))
   const entries = [...lasting, ...describeMessages(events, out)]
-  return { ...final, entries, seenNotes: history.seenNotes ?? [], uploads, whyOutdated }
+  return {
+    ...final,
+    entries,
+    seenNotes: history.seenNotes ?? [],
+    uploads,
+    hasPlatform: hasPlatform(stored),
+    whyOutdated,
+  }
 }
 
 /**
- * Ends a command's output with the new notes, and then either the questions or what to upload. Returns whether there are
- * any questions.
+ * Ends a command's output with the new notes, and then either the questions or what to upload. A class without a platform
+ * gets its scores instead of uploads. Returns whether there are any questions.
  */
 export function printOutcome({ out, err }: Context, result: OutputResult, folder: string): boolean {
   printNotes(out, result.entries, result.seenNotes)
-  const hasQuestions = printQuestions(err, result.entries)
+  if (!result.hasPlatform && result.whyOutdated === undefined) {
+    for (const line of ['', ...scoreTable(result), '', ...result.uploads.blocked]) out.line(line)
+    out.line(`The gradebook is ${join(folder, 'gradebook.csv')}, and the reports are in ${join(folder, 'reports')}`)
+  }
+  const hasQuestions = printQuestions(err, result.entries, result)
   const summary = summarizeTerm(result.term)
   if (!hasQuestions && summary !== undefined) out.line(summary)
   if (result.whyOutdated) for (const line of result.whyOutdated) out.line(line)
-  else if (!hasQuestions) printUploads(out, result.uploads, folder)
+  else if (!hasQuestions && result.hasPlatform) printUploads(out, result.uploads, folder)
   return hasQuestions
 }
 

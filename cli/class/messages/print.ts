@@ -16,18 +16,20 @@ export function printNotes(output: Output, entries: readonly Entry[], seen: read
   }
 }
 
-/**
- * Returns whether there are any questions.
- *
- * @param isDryRun whether to leave out the commands, which only work once a run has stored the question
- */
-export function printQuestions(output: Output, entries: readonly Entry[], isDryRun = false): boolean {
+interface QuestionOptions {
+  readonly hasPlatform: boolean
+  /** Whether to leave out the commands, which only work once a run has stored the question. */
+  readonly isDryRun?: boolean
+}
+
+/** Returns whether there are any questions. */
+export function printQuestions(output: Output, entries: readonly Entry[], options: QuestionOptions): boolean {
+  const { hasPlatform, isDryRun } = options
   const questions = entries.filter(({ isQuestion }) => isQuestion)
   if (questions.length === 0) return false
   output.line('')
-  output.line(
-    `Peerlab has ${formatCount(questions.length, 'questions')}. The grades in doubt are empty and in no import.`,
-  )
+  const effect = hasPlatform ? 'empty and in no import' : 'empty'
+  output.line(`Peerlab has ${formatCount(questions.length, 'questions')}. The grades in doubt are ${effect}.`)
   for (const [i, { heading, items, answers }] of questions.entries()) {
     const shown = answers.filter(({ command }) => !isDryRun || command === undefined)
     const steps = shown.flatMap(({ text, command }) => (command === undefined ? text : [text, `  ${command}`]))

@@ -14,10 +14,11 @@ export function filesSection(term: TermResults, written: readonly string[], { al
     const uploads = all.filter(({ path }) => paths.includes(path))
     const links = uploads.map(({ path, destination }) => html`${link(path)}<small>${destination}</small>`)
     const name = directory === '.' ? 'Term grade' : directory
-    return tableRow([name, html`<td>${own.map(link)}</td>`, links.length === 0 ? '–' : html`<td>${links}</td>`])
+    const toUpload = links.length === 0 ? '–' : html`<td>${links}</td>`
+    return tableRow([name, html`<td>${own.map(link)}</td>`, ...(all.length === 0 ? [] : [toUpload])])
   })
   return html`<h2 id="files">Files</h2>
-    ${tablePanel(['assignment', 'for you', 'to upload'], cells, 'grades uploads')}
+    ${tablePanel(['assignment', 'for you', ...(all.length === 0 ? [] : ['to upload'])], cells, 'grades uploads')}
     ${blocked.map((text) => html`<p>${text}</p>`)}`
 }
 

@@ -5,6 +5,7 @@ import { formatCount } from '../../shared/format.ts'
 import type { ClassHistory } from '../history/history.ts'
 import { digest, isQuestion } from '../messages/message.ts'
 import { formatOf } from '../roster/platform-sheets.ts'
+import { isPlatformPath } from '../submissions/platform-names.ts'
 import { activeAssignments, type StoredTerm } from '../term/assignment.ts'
 import { listOwners } from '../term/choose-columns.ts'
 import type { FinalGrades } from '../term/final-grades.ts'
@@ -32,6 +33,12 @@ export interface UploadList {
   readonly blocked: readonly string[]
 }
 
+/** Whether a roster is a platform's gradebook, or a download has the names that a platform returns feedback by. */
+export function hasPlatform(stored: StoredTerm): boolean {
+  const { returns = [] } = stored.settings
+  return listOwners(stored).length > 0 || returns.some(([, prefix]) => isPlatformPath(prefix))
+}
+
 /** A run with questions doesn't print the list, so its files are still new in the next one. */
 export function listUploads(
   stored: StoredTerm,
@@ -39,6 +46,7 @@ export function listUploads(
   files: ReadonlyMap<string, string | Uint8Array>,
   blocked: readonly string[],
 ): { uploads: UploadList; announced: ClassHistory['announced'] } {
+  if (!hasPlatform(stored)) return { uploads: { all: [], fresh: [], earlier: [], blocked }, announced: undefined }
   const archives = listArchives(stored, final)
   const { announced } = stored.history
   const isChanged = ({ path, version }: Upload): boolean => !announced?.versions[path]?.startsWith(version)

@@ -13,7 +13,14 @@ import { isMainFile, isProjectFolder, marksProject } from './lab-languages.ts'
 import { areNamedAfterStudents, parseLooseFile, type LooseFile } from './loose-files.ts'
 import { matchStudents, type Claim, type Matches } from './match-students.ts'
 import { isLabFolder } from '../../../course/labs/submission/name-variants.ts'
-import { gradescopeFile, nameSuffixes, parsePlatformName, readGradescope, type PlatformName } from './platform-names.ts'
+import {
+  gradescopeFile,
+  nameSuffixes,
+  parsePlatformName,
+  readGradescope,
+  sakaiFeedbackDir,
+  type PlatformName,
+} from './platform-names.ts'
 
 /** A submission that we've located but haven't read yet. */
 export interface Submission extends Claim, Pick<PlatformName, 'submittedAt' | 'isLate'> {
@@ -221,7 +228,7 @@ function submissionsIn(folder: Entry, { manifests, people }: SearchOptions, pref
     const { name, kind } = entry
     const metadataEntry = submitted?.get(name)
     const platform = parsePlatformName(name)
-    const returnTo = isSakaiFolder(entry) ? `${name}/Feedback Attachment(s)/` : `${name}/`
+    const returnTo = isSakaiFolder(entry) ? `${name}/${sakaiFeedbackDir}` : `${name}/`
     if (metadataEntry !== undefined) add({ name, returnTo, ...metadataEntry }, name, entry)
     else if (platform !== undefined && (kind === 'folder' || kind === 'file')) {
       const { submission, owner, file, namePrefix, ...timing } = platform

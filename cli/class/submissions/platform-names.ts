@@ -87,6 +87,14 @@ export function parsePlatformName(name: string): PlatformName | undefined {
   return undefined
 }
 
+export const sakaiFeedbackDir = 'Feedback Attachment(s)/'
+
+/** Whether a platform delivers the feedback files whose paths have this prefix. */
+export function isPlatformPath(prefix: string): boolean {
+  const isDirectory = prefix.endsWith('/')
+  return !isDirectory || prefix.endsWith(sakaiFeedbackDir) || parsePlatformName(prefix.slice(0, -1)) !== undefined
+}
+
 /** Canvas numbers the files in the order of their upload, so the highest ID stands for a submission. */
 export function canvasFileId(names: readonly string[]): string | undefined {
   const ids = names.filter(isCanvasName).flatMap((name) => canvasPattern.exec(name)!.groups!['fileId'] ?? [])

@@ -99,11 +99,10 @@ it("rejects a question's old ID once its facts have changed", async () => {
   await expect(runs.answer(id)).rejects.toThrow('No open question has the ID')
 })
 
-it('shows a question first in index.html, and in place of the files to upload, until it is answered', async () => {
+it('shows a question first in index.html until it is answered', async () => {
   const { runs, id } = await askedClass()
   const firstSection = (): string => /^## .*/m.exec(pageText(runs.read('index.html')))![0]
   expect(firstSection()).toBe('## Questions (1)')
-  expect((await runs.gradeFile()).output).not.toMatch(/upload/i)
-  expect((await runs.answer(id)).output).toContain('Upload these files')
+  await runs.answer(id)
   expect(firstSection()).toBe('## Assignments')
 })

@@ -23,10 +23,13 @@ describe('class withdraw --upload', () => {
             npx peerlab class withdraw ann 03-gossip --upload 58a7ee20 --out grades
       week: 2 of 2 have a grade, with a mean of 17.5%.
       Grades that changed: Ann Ash (ann): 35 → 20
+
+        Student          03-gossip  Term grade
+        Ann Ash (ann)    20         20%
+        Bob Birch (bob)  15         15%
+
+      The gradebook is grades/gradebook.csv, and the reports are in grades/reports
       Term grade: a mean of 17.5%.
-      Upload these files from grades, in this order:
-        week/reports.zip  Your platform, week: Upload as feedback
-        reports.zip       Send each student their own directory
       "
     `)
     expect(Object.keys(runs.uploads)).toEqual(['ann: deliver once', 'ann: deliver spread', 'bob: spread'])
@@ -144,5 +147,5 @@ it.each([
   await runs.download({ ann: [8, 'once'], bob: [8, 'spread'] })
   await runs.download({ ...work, bob: [8, 'spread'] })
   const { stdout } = await runs.withdraw('ann')
-  expect([/grade again/i.test(stdout), stdout.includes('Upload these files')]).toEqual([isNeeded, !isNeeded])
+  expect([/grade again/i.test(stdout), stdout.includes('The gradebook is')]).toEqual([isNeeded, !isNeeded])
 })

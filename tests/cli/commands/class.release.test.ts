@@ -46,7 +46,12 @@ test('"class grade" stops immediately on Ctrl+C, then resumes and writes the gra
       `To print the oral exams, open ${at('marks/oral-exams.html')}. The answers are in oral-answers.html.\n` +
       "00-hello: This code didn't get to earn its points: Zed (zed): 00-hello: the code didn't load or run: " +
       'the file must export a class named Hello, but it exports nothing\n' +
-      `Upload these files from ${at('marks')}, in this order:\n  reports.zip  Your platform: Upload as feedback\n`,
+      '\n  Student     00-hello  Total\n' +
+      '  Ann (ann)   ungraded  ungraded\n' +
+      '  =Bob (bob)  ungraded  ungraded\n' +
+      '  Yun (yun)   no work   no work\n' +
+      '  Zed (zed)   ungraded  ungraded\n\n' +
+      `The gradebook is ${at('marks/gradebook.csv')}, and the reports are in ${at('marks/reports')}\n`,
   })
   expect(stderr).not.toMatch(/warning/i)
   const rows: readonly { [column: string]: string }[] = parse(readFileSync(at('marks/gradebook.csv')), {

@@ -11,7 +11,7 @@ const question = (id: string, more = {}): Message =>
 
 function printed(messages: Message[], { folder = 'marks', isDryRun = false } = {}): string[] {
   const { context, said } = captureOutput()
-  printQuestions(context.out, describeMessages(messages, folder), isDryRun)
+  printQuestions(context.out, describeMessages(messages, folder), { hasPlatform: true, isDryRun })
   return said()
     .replace(/(?<=answer )\w+/g, 'ID')
     .split('\n')

@@ -6,7 +6,7 @@ import { gossipWith } from '../../support/graded-class.ts'
 import { UploadingClass } from '../../support/uploading-class.ts'
 
 const messagesIn = (runs, { output }): string =>
-  runs.hidePaths(output.split(/To see the results.*\n|^Upload these/m)[1])
+  runs.hidePaths(output.split(/To see the results.*\n/)[1].replace(/^\n {2}Student [^]*?^The gradebook is .*\n/m, ''))
 
 /** Ann has 20 points and Bob 15, both on time. */
 async function gradedClass(): Promise<UploadingClass> {

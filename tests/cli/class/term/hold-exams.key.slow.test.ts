@@ -67,10 +67,10 @@ describe('without a key', () => {
     expect(result).toEqual({ exitCode: 0, output: needsKey })
   })
 
-  it('makes no oral sheets, and says why', async () => {
+  it('makes no oral sheets', async () => {
     const runs = new ClassRuns('id\nann\n')
     const result = await runs.grade('in', { 'ann/multiaddr.ts': 'varint' }, { labs: lab, oralExams: true })
-    expect(result).toEqual({ exitCode: 0, output: expect.stringContaining('Not making oral exam sheets') })
+    expect(result).toEqual({ exitCode: 0, output: expect.not.stringMatching(/oral exam/i) })
     expect(existsSync(join(runs.out, 'frozen-sheets'))).toBe(false)
   })
 
