@@ -2,12 +2,17 @@ import { assignedSeed } from '@peerlab/engine/judging'
 import type { Manifest } from '../grading/lab/manifest.ts'
 import { findOwnership } from './grades/ownership.ts'
 import { formerRows } from './roster/identity.ts'
+import type { Student } from './roster/student.ts'
 import { uploadName, type LabSubmission } from './submissions/lab-submission.ts'
 import { activeAssignments, type StoredTerm } from './term/assignment.ts'
 
+/** Returns the seeds in the student's `seed` cell, or else those of their current and former IDs. */
+export function studentSeeds(student: Student): readonly number[] {
+  return student.seeds ?? [...new Set([student, ...formerRows(student)].map(({ id }) => assignedSeed(id)))]
+}
+
 /**
  * Returns a function that finds the seeds that a submission may use, which for a group are those of all its members.
- * A student keeps the seeds of their former IDs.
  * It returns undefined if any seed will do, because the lab assigns none or the student isn't known.
  */
 export function createSeedLookup(
@@ -21,10 +26,8 @@ export function createSeedLookup(
   return ({ assignsSeed }, work) => {
     if (assignsSeed !== true) return undefined
     const { students = [], owned } = assignments.find(({ labs }) => labs.includes(work.lab)) ?? {}
-    const ids = students
-      .filter(({ id }) => owned?.get(id)?.includes(uploadName(work)))
-      .flatMap((student) => [student, ...formerRows(student)].map(({ id }) => id))
-    const seeds = [...new Set(ids)].map((id) => assignedSeed(id))
+    const owners = students.filter(({ id }) => owned?.get(id)?.includes(uploadName(work)))
+    const seeds = [...new Set(owners.flatMap(studentSeeds))]
     return seeds.length === 0 ? undefined : seeds.sort((a, b) => a - b)
   }
 }

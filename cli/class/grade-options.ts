@@ -56,7 +56,7 @@ export const gradeOptions = {
     heading: 'Roster',
     flag: '--roster <file.csv>',
     help: `Your platform's roster export, or a CSV file with an id column. Optional columns: name, email, group,
-      extension, handed_in, submission, formerly.`,
+      extension, handed_in, submission, formerly, seed.`,
     inFile: 'roster: roster.csv',
     saved: 'path',
   },

@@ -1,6 +1,6 @@
-import { assignedSeed } from '@peerlab/engine/judging'
 import type { Context } from '../shared/context.ts'
 import { csvRows } from '../shared/csv-cells.ts'
+import { studentSeeds } from './assigned-seeds.ts'
 import { checkEncoding } from './parse-options.ts'
 import { readRoster } from './roster/read-roster.ts'
 import type { RosterOptions } from './roster/roster.ts'
@@ -11,6 +11,6 @@ export type SeedsRequest = Pick<RosterOptions, 'columns' | 'encoding'>
 export function listSeeds({ out }: Context, roster: string, request: SeedsRequest): void {
   checkEncoding(request.encoding)
   const { students } = readRoster(roster, request)
-  const rows = students.map(({ id, name, email }) => [id, name, email, assignedSeed(id)])
+  const rows = students.map((student) => [student.id, student.name, student.email, studentSeeds(student).join(' ')])
   out.write(csvRows([['id', 'name', 'email', 'seed'], ...rows]))
 }

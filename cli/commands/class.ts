@@ -267,7 +267,7 @@ function seedsCommand(context: Context): Command {
   return new Command('seeds')
     .summary("List each student's seed for the on-call lab")
     .description(`Print each student's assigned seed for 16g-on-call as CSV. With the same roster, "peerlab class grade"
-      accepts no other seed.`)
+      accepts no other seed. To choose a student's seed yourself, add a seed column to the roster.`)
     .usage('<roster> [options]')
     .argument('<roster>', "Your platform's roster export, or a CSV file with an id column")
     .option('--columns <pairs>', `Map fields to your roster's column headers, such as "id=Student No"`)

@@ -117,6 +117,10 @@ function resubmissions(
     const own = [...namesakes, ...stored.filter((each) => findOwners(each).some((owner) => owners.includes(owner)))]
     return !own.some((each) => each.lab === work.lab && hasSameCode(each, work))
   }
+  const withEarlierRow = (student: Student): Student => ({
+    ...withAssignmentRow(student, rows.get(student)),
+    ...(student.seeds && { seeds: student.seeds }),
+  })
   const rules = assignment.settings
   const sheet = classWideSheet(settings.sheet) ?? rules.sheet
   return {
@@ -125,7 +129,7 @@ function resubmissions(
       labs: settings.labs,
       due: rules.due,
       late: rules.late,
-      roster: settings.roster?.map((student) => withAssignmentRow(student, rows.get(student))) ?? null,
+      roster: settings.roster?.map(withEarlierRow) ?? null,
       anyway: rules.anyway === true || settings.anyway === true,
       ...(sheet && { sheet }),
     },

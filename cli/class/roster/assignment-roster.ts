@@ -11,12 +11,13 @@ import { studentDeadline, type Student } from './student.ts'
 
 /** Combines a student's identity with the group, extension, and submission in their row for one assignment. */
 export function withAssignmentRow(student: Student, row: Student | undefined): Student {
-  const { id, name, email, also = [], number } = student
+  const { id, name, email, also = [], number, seeds } = student
   const identifiers = [...also, ...(row === undefined ? [] : [row.id, ...(row.also ?? [])])]
   return withPastOf(student, {
     group: '',
     submission: '',
     ...(number !== undefined && { number }),
+    ...(seeds && { seeds }),
     ...row,
     id,
     name,

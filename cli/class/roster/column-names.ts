@@ -79,6 +79,7 @@ const fieldHeaders = {
   ],
   submission: ['submission'],
   formerly: ['formerly'],
+  seed: ['seed'],
   // These fields have no default headers, because their usual headers mean something else outside Moodle's worksheet.
   due: [],
   status: [],
@@ -170,5 +171,5 @@ export function headersFor(meaning: RosterField | keyof typeof otherHeaders): re
 
 /** Whether a header names one of the roster's fields that no platform exports under that name. */
 export function isInstructorsColumn(header: string): boolean {
-  return /^(?:handed.in|extension|submission|formerly)$/i.test(header)
+  return /^(?:handed.in|extension|submission|formerly|seed)$/i.test(header)
 }

@@ -55,6 +55,8 @@ export function mapColumns(
     if (column === undefined && chosen.has(meaning)) continue
     const found = headersFor(meaning).flatMap((synonym) => {
       const indexes = normalizedHeader.flatMap((name, i) => (name === synonym ? [i] : []))
+      // Gradescope's export has the points for an assignment named "Seed" under that header.
+      if (meaning === 'seed' && indexes.some((i) => header.includes(`${header[i]} - Max Points`))) return []
       // Most runs don't need submission times, so we only ask which column holds them when a grade depends on the
       // answer.
       if (indexes.length > 1 && meaning === 'handed_in') return []

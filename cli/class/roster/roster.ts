@@ -1,3 +1,5 @@
+import { minIncidentSeed, parseIncidentSeed } from '../../../course/labs/incident-seed.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { note, type Message } from '../messages/message.ts'
 import { cleanCell, isBlank, trailingNumber } from './cells.ts'
@@ -183,6 +185,7 @@ class RosterParser {
     const soloMark = group === '' ? this.#cell(row, 'group') : ''
     const answer = this.#cell(row, 'formerly')
     const formerly = answer.replace(/\s+confirmed$/i, '')
+    const seeds = this.#cell(row, 'seed')
     return {
       ...this.#personIn(row, id),
       ...((meansNew(formerly) || !isBlank(formerly)) && { formerly }),
@@ -190,6 +193,7 @@ class RosterParser {
       group: this.#groups.get(key)!,
       ...(soloMark !== '' && { soloMark }),
       submission: this.#cell(row, 'submission'),
+      ...(!isBlank(seeds) && { seeds: parseSeeds(seeds, at) }),
       ...this.#times.read(row, id),
     }
   }
@@ -284,6 +288,15 @@ class RosterParser {
     if (name !== '' && !isLast) return name.replace(/^([^,]+), ([^,]+)$/, '$2 $1')
     return [first, isLast ? name : last].filter((part) => part !== '').join(' ')
   }
+}
+
+function parseSeeds(cell: string, at: string): number[] {
+  const seeds = cell.split(/\s+/).map(parseIncidentSeed)
+  if (seeds.every((seed) => seed !== undefined)) return seeds
+  throw new UsageError(
+    `${at}: invalid seed "${safeLine(cell, 60)}".`,
+    `Use a whole number from ${minIncidentSeed} up, or several separated by spaces. Leave the cell empty to assign a seed by ID.`,
+  )
 }
 
 /** Longer cells are probably free text, which could contain any name. */

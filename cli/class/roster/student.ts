@@ -12,6 +12,8 @@ export interface Student {
   readonly soloMark?: string | undefined
   /** The directory, archive, or file that the instructor assigned to this student. If it's empty, we match by name. */
   readonly submission: string
+  /** The roster's `seed` cell, which replaces the seeds that the student's IDs would assign. */
+  readonly seeds?: readonly number[]
   /** Other identifiers, such as a login or a student number. */
   readonly also?: readonly string[]
   /** The platform's numeric user ID, which appears in the names of downloaded files. */
