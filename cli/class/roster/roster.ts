@@ -24,7 +24,7 @@ import {
 } from './roster-columns.ts'
 import { RosterTimes, type TimeOptions, type TimeProblem } from './roster-times.ts'
 import { studentWithId, type Student } from './student.ts'
-import { listUnreadColumns } from './unread-columns.ts'
+import { findExportedColumns, listUnreadColumns } from './unread-columns.ts'
 import { asFlag, type SpellOption } from '../spell-option.ts'
 
 export interface Roster {
@@ -242,7 +242,7 @@ class RosterParser {
     const identifiers = identityFields.flatMap((meaning) => this.#cells(row, meaning)).filter((cell) => cell !== '')
     const first = row.cells.map(cleanCell).find((cell) => cell !== '') ?? ''
     const name = this.#nameOf(row)
-    const isTest = name === 'Test Student'
+    const isTest = name === 'Test Student' && isExport(this.#table)
     const isSummary =
       [first, name].some((text) => summaryRow.test(text)) && identifiers.every((cell) => summaryRow.test(cell))
     const isStaff = staffRole.test(this.#cell(row, 'role'))
@@ -288,6 +288,10 @@ class RosterParser {
     if (name !== '' && !isLast) return name.replace(/^([^,]+), ([^,]+)$/, '$2 $1')
     return [first, isLast ? name : last].filter((part) => part !== '').join(' ')
   }
+}
+
+function isExport(table: Table): boolean {
+  return detectFormat(table.header) !== undefined || findExportedColumns(table).length > 0
 }
 
 function parseSeeds(cell: string, at: string): number[] {

@@ -83,16 +83,19 @@ describe('parsing roster rows', () => {
     expect(students.map(({ group }) => group)).toEqual(['St. Red.', 'St. Red.', 'St Red'])
   })
 
-  it('separates staff and test accounts from students, and reports summary rows', () => {
+  it("treats Test Student as a test account in a platform's export", () => {
+    const { students, others } = roster('Student,ID,Section\n"Ash, Ann",1,A\n"Student, Test",2,A')
+    expect([students, others].map((all) => all.map(({ name }) => name))).toEqual([['Ann Ash'], ['Test Student']])
+  })
+
+  it('separates staff from students, and reports summary rows', () => {
     const long = 'x'.repeat(50)
-    const text = `note,id,name,role\n,a,,\n,t,,Teacher\n,,Test Student,\n7,,Average,\n${long},,,\n,,Points Possible,`
+    const text = `note,id,name,role\n,a,,\n,t,,Teacher\n7,,Average,\n${long},,,\n,,Points Possible,`
     const { students, others } = roster(text)
     expect(students.map(({ id }) => id)).toEqual(['a'])
-    expect(others.map(({ id }) => id)).toEqual(['line 3', 'line 4'])
+    expect(others.map(({ id }) => id)).toEqual(['line 3'])
     expect(notesOf(roster(text))).toEqual([
-      expect.stringContaining(
-        `: "t" (line 3), "Test Student" (line 4), "Average" (line 5), "${long.slice(10)}" (line 6).`,
-      ),
+      expect.stringContaining(`: "t" (line 3), "Average" (line 4), "${long.slice(10)}" (line 5).`),
     ])
   })
 
