@@ -48,13 +48,13 @@ function listLine(title: string, names: readonly string[], limit?: number): stri
 }
 
 /** It's normal to submit one lab at a time, and an unclear one gets a question, so this skips both. */
-function describeFiles({ labSubmissions, grades }: ClassOverview): Message[] {
-  const counted = new Set(grades.all.flatMap(({ sources }) => sources))
+function describeFiles({ labs, labSubmissions, grades }: ClassOverview): Message[] {
+  const counted = new Map(labs.map((lab, i) => [lab, new Set(grades.all.map(({ sources }) => sources[i]))]))
   return labSubmissions.flatMap(({ submission, lab, missing, trouble, remarks = [] }) => {
     const toNote = (text: string, detail: string): Message =>
       note(text, { details: [`${submission}, ${lab}: ${detail}`] })
     const isEmpty =
-      trouble !== undefined && counted.has(submission) && (missing === undefined || missing === 'untouched')
+      trouble !== undefined && counted.get(lab)?.has(submission) && (missing === undefined || missing === 'untouched')
     return [
       ...(isEmpty ? [toNote('Nothing to grade:', trouble)] : []),
       ...remarks.map((each) => toNote('How Peerlab chose the files:', each)),

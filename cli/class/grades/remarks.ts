@@ -5,7 +5,7 @@ import type { ClassSettings } from './class-settings.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { codeKey, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { describeTime } from '../term/format-time.ts'
-import type { CountedWork, StudentInputs } from './counted-work.ts'
+import { newestChallengeAttempt, type CountedWork, type StudentInputs } from './counted-work.ts'
 import { describeLatePenalty, type LabLateness } from './lateness.ts'
 import type { LabGrade } from './student-grade.ts'
 
@@ -49,7 +49,10 @@ export function gradeRemarks(details: GradeDetails): string[] {
 /** Names the submissions that don't count for any lab, unless they only repeat code that does. */
 function uncountedRemarks({ labSubmissions, work }: GradeDetails): string[] {
   const counted = work.flatMap(({ labSubmission }) => labSubmission ?? [])
-  const countedNames = new Set(counted.map(uploadName))
+  const hasWork = work.some(({ isWork }) => isWork)
+  const sources = counted.filter(({ missing }) => !hasWork || missing !== 'absent')
+  const attempts = work.flatMap(({ lab }) => newestChallengeAttempt(lab, labSubmissions) ?? [])
+  const countedNames = new Set([...sources, ...attempts].map(uploadName))
   const countedCode = new Set(counted.map(codeKey))
   const names = labSubmissions
     .filter((each) => !countedNames.has(each.submission) && !countedCode.has(codeKey(each)))
@@ -63,10 +66,10 @@ function versionRemarks({ lab, newestScore }: CountedWork, { score, byHand }: La
 }
 
 function submissionRemarks(labSubmission: LabSubmission, submission: string | null): string[] {
-  const { lab, trouble, remarks = [] } = labSubmission
+  const { lab, missing, trouble, remarks = [] } = labSubmission
   const source = uploadName(labSubmission)
   return [
-    ...(source === submission || submission === null
+    ...(source === submission || submission === null || missing === 'absent'
       ? []
       : [`graded from an earlier submission (${fullLine(source)})`]),
     ...(trouble === undefined ? [] : [trouble]),

@@ -68,13 +68,14 @@ export function askAboutUploads(
   return [...untimed, ...files, ...unmatched, ...missing]
 }
 
-/** It's normal for just some of the labs to be missing from a submission, but not all of them. */
+/** It's normal for just some of the labs to be missing from a submission, but not all of them, unless it has a challenge. */
 function listUngraded(
   { submission, missing, trouble = '', skipped = [] }: LabSubmission,
   { work, labSubmissions }: StudentInputs,
 ): readonly string[] {
-  const hasStarter = labSubmissions.some((each) => each.submission === submission && each.missing === 'untouched')
-  const isEmpty = missing === 'absent' && (skipped.length > 0 || !(hasStarter || work.some(({ isWork }) => isWork)))
+  const own = labSubmissions.filter((each) => each.submission === submission)
+  const isRecognized = own.some((each) => each.missing === 'untouched' || (each.challenge && !each.challenge.trouble))
+  const isEmpty = missing === 'absent' && (skipped.length > 0 || !(isRecognized || work.some(({ isWork }) => isWork)))
   return missing === 'unclear' || isEmpty ? [trouble, ...skipped] : skipped
 }
 

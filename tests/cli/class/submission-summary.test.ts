@@ -43,6 +43,16 @@ it('counts each submission as a student if there is no roster', () => {
   ])
 })
 
+it("doesn't report starter code in a submission that only stands for another, missing lab", () => {
+  expect(
+    extraLines({
+      labs: ['03-gossip', 'next'],
+      labSubmissions: [labSubmissionOf('ann-2', { trouble: 'only the starter code', missing: 'untouched' })],
+      grades: gradesOf(markOf('ann', { sources: ['ann-1', 'ann-2'] })),
+    }),
+  ).toEqual([])
+})
+
 it('mentions submission times only if there is a deadline', () => {
   const byFiles = (...late: number[]) =>
     gradesOf(markOf('bob', { late: 1 }), ...late.map((by) => markOf('ann', { handedInFrom: 'files', late: by })))
@@ -65,7 +75,8 @@ it("the summary lists each submission problem once per lab, ignoring superseded 
     extraLines({
       labs: ['03-gossip', 'next'],
       labSubmissions,
-      grades: gradesOf(...['ann', 'bob', 'cem'].map((id) => markOf(id))),
+      labs: ['03-gossip', 'next'],
+      grades: gradesOf(...['ann', 'bob', 'cem'].map((id) => markOf(id, { sources: [id, id] }))),
     }),
   ).toEqual(['ann, 03-gossip', 'bob, 03-gossip', 'ann, next'].map((each) => `Nothing to grade: ${each}: too large`))
 })
