@@ -11,6 +11,11 @@ export type SeedsRequest = Pick<RosterOptions, 'columns' | 'encoding'>
 export function listSeeds({ out }: Context, roster: string, request: SeedsRequest): void {
   checkEncoding(request.encoding)
   const { students } = readRoster(roster, request)
-  const rows = students.map((student) => [student.id, student.name, student.email, studentSeeds(student).join(' ')])
+  const rows = students.map((student) => [
+    student.id,
+    student.name,
+    student.email,
+    studentSeeds(student).join(' ') || 'any',
+  ])
   out.write(csvRows([['id', 'name', 'email', 'seed'], ...rows]))
 }

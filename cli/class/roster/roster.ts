@@ -295,11 +295,12 @@ function isExport(table: Table): boolean {
 }
 
 function parseSeeds(cell: string, at: string): number[] {
+  if (cell.toLowerCase() === 'any') return []
   const seeds = cell.split(/\s+/).map(parseIncidentSeed)
   if (seeds.every((seed) => seed !== undefined)) return seeds
   throw new UsageError(
     `${at}: invalid seed "${safeLine(cell, 60)}".`,
-    `Use a whole number from ${minIncidentSeed} up, or several separated by spaces. Leave the cell empty to assign a seed by ID.`,
+    `Use a whole number from ${minIncidentSeed} up, several separated by spaces, or "any". Leave the cell empty to assign a seed by ID.`,
   )
 }
 

@@ -12,7 +12,7 @@ export interface Student {
   readonly soloMark?: string | undefined
   /** The directory, archive, or file that the instructor assigned to this student. If it's empty, we match by name. */
   readonly submission: string
-  /** The roster's `seed` cell, which replaces the seeds that the student's IDs would assign. */
+  /** The roster's `seed` cell, which replaces the seeds that the student's IDs would assign. Empty if any seed counts. */
   readonly seeds?: readonly number[]
   /** Other identifiers, such as a login or a student number. */
   readonly also?: readonly string[]

@@ -31,6 +31,10 @@ it("replaces the seeds of a student's IDs with those in a filled cell", async ()
   ])
 })
 
+it('accepts every seed from a student whose cell says "any"', async () => {
+  expect(await seedsWithRoster('id,seed\nann,Any\nbob,1002\n')).toEqual([undefined, [1002]])
+})
+
 it("prefers a filled cell in the assignment's roster to the class's", async () => {
   const runs = new ClassRuns('id,seed\nann,1001\nbob,1002\n')
   writeFiles(runs.path('in'), files)
