@@ -20,6 +20,7 @@ import { describeHistory } from './history/history-notes.ts'
 import { rejectLostDatabase } from './history/lost-database.ts'
 import { readStoredClass, stateFile } from './history/state.ts'
 import { note } from './messages/message.ts'
+import { hasPlatform } from './outputs/upload-list.ts'
 import { parseDateOption } from './parse-options.ts'
 import type { GradingRequest } from './grade-options.ts'
 import { graderDigest, gradingDigest, sandboxed } from './submission-grader.ts'
@@ -113,6 +114,12 @@ export async function planGrading(
   const notes = [
     ...describeOldRevisions(manifests, (choice) => spell('revision', choice)),
     ...describeTests(term, manifests, key),
+    // Without a platform, this is more likely a workshop than a class with exams.
+    ...(options.oralExams && !oralExams && hasPlatform(term)
+      ? [
+          'Not making oral exam sheets, because without a key, students could compute their own answers. Add --key to get them.',
+        ]
+      : []),
   ]
   const messages = [
     ...check.messages,

@@ -2,16 +2,21 @@ import { passedTasks } from '../grading/report.ts'
 import { exitOnSignals } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { exitCodes } from '../shared/failure.ts'
+import type { Output } from '../shared/output.ts'
 import { drawScreen, screenOf } from './check-screen.ts'
 import { LabChecker } from './lab-checker.ts'
 import { ProgressFile } from './progress.ts'
 import { resolveLab } from './resolve-lab.ts'
-import { resolveSession, suggestResubmitting, type RoomOptions } from './room.ts'
+import { resolveSession, suggestResubmitting, type LabSession, type RoomOptions } from './room.ts'
+import { sendLabWork } from './upload.ts'
 
 export interface CheckOptions extends RoomOptions {
   /** The language to switch to. */
   readonly lang?: string
 }
+
+/** An unreachable server delays the end of a check by this much. */
+const scoresTimeoutMs = 1000
 
 /** Implements `peerlab lab check`, which explains the first failing task and reports the result in the exit code. */
 export async function checkLab(
@@ -26,13 +31,17 @@ export async function checkLab(
   try {
     const onChange = (): void => out.line(drawScreen(screenOf(checker, out), out, plain))
     await checker.check({ signal: new AbortController().signal, isWatching: false, onChange })
-    const { id } = checker.manifest
-    const tasksPassed = passedTasks(checker.state.report ?? { tasks: [] }).length
-    const suggestion = suggestResubmitting(id, tasksPassed, session?.receipts?.[id])
-    if (suggestion !== undefined) out.line(`\n${suggestion}`)
+    if (session?.hasSubmitted === true) await compareWithSubmission(out, session, checker)
     const hasPassed = checker.state.report?.tasks.every(({ status }) => status === 'passed')
     process.exitCode = hasPassed ? exitCodes.done : exitCodes.checksFailed
   } finally {
     await checker.close()
   }
+}
+
+async function compareWithSubmission(out: Output, session: LabSession, { manifest, state }: LabChecker): Promise<void> {
+  const receipt = await sendLabWork(session, { lab: manifest.id }, scoresTimeoutMs).catch(() => undefined)
+  const tasksPassed = passedTasks(state.report ?? { tasks: [] }).length
+  const suggestion = suggestResubmitting(manifest.id, tasksPassed, receipt?.submitted?.receipts)
+  if (suggestion !== undefined) out.line(`\n${suggestion}`)
 }

@@ -17,8 +17,8 @@ export interface LabSession {
   /** See {@link LabWork.from}. */
   readonly from: string
   readonly name?: string | undefined
-  /** By lab, as of the last `lab submit`. A check doesn't wait for the server, so it reads these instead. */
-  readonly receipts?: { readonly [lab: string]: readonly Receipt[] } | undefined
+  /** If it's set, `lab check` asks the server for this computer's scores. */
+  readonly hasSubmitted?: boolean | undefined
 }
 
 export interface RoomOptions {
@@ -43,16 +43,14 @@ export function resolveSession({ session: address, name }: RoomOptions): LabSess
     address: address === undefined ? saved!.address : parseAddress(address),
     from: saved?.from ?? randomBytes(12).toString('base64url'),
     name: name ?? saved?.name,
-    receipts: saved?.receipts,
+    hasSubmitted: saved?.hasSubmitted,
   }
   writeAtomically(sessionFile, JSON.stringify(room), { mode: 0o600 })
   return room
 }
 
-export function saveReceipts(lab: string, receipts: readonly Receipt[]): void {
-  const saved = readSavedSession()
-  if (saved === undefined) return
-  writeAtomically(sessionFile, JSON.stringify({ ...saved, receipts: { ...saved.receipts, [lab]: receipts } }))
+export function markSubmitted(session: LabSession): void {
+  writeAtomically(sessionFile, JSON.stringify({ ...session, hasSubmitted: true }), { mode: 0o600 })
 }
 
 /** Returns a notice if a check has passed more tasks than any version that the student has submitted. */

@@ -13,7 +13,7 @@ import type { Context } from '../shared/context.ts'
 import { ExecutionError, UsageError, type CliError } from '../shared/failure.ts'
 import { workspaceRoot } from '../shared/project.ts'
 import { fileToEdit } from './next-step.ts'
-import { resolveSession, saveReceipts, type LabSession } from './room.ts'
+import { markSubmitted, resolveSession, type LabSession } from './room.ts'
 import { currentLab, readLabFiles, requireSession, sendLabWork } from './upload.ts'
 
 export interface SubmitOptions extends Pick<Submission, 'name' | 'id'> {
@@ -35,7 +35,7 @@ export async function submitLab({ out }: Context, labName: string | undefined, o
   const time = new Date(receiptIn(submitted).submittedAt).toLocaleString()
   out.line(safeLine(`The presenter has version ${version} of ${lab.id} from ${who}, received at ${time}.`, 400))
   out.line(storageNotice)
-  saveReceipts(lab.id, submitted.receipts)
+  markSubmitted(session)
 
   const isWaiting = (latest: Submitted): boolean => (receiptIn(latest).score ?? receiptIn(latest).problem) === undefined
   if (isWaiting(submitted))
@@ -43,7 +43,6 @@ export async function submitLab({ out }: Context, labName: string | undefined, o
   let latest: Submitted | undefined = submitted
   while (latest !== undefined && isWaiting(latest)) latest = await poll(session, lab, version)
   if (latest === undefined) return out.line('Lost contact with the session. To get the score, run this command again.')
-  saveReceipts(lab.id, latest.receipts)
   for (const line of describeResult(receiptIn(latest), bestReceipt(latest.receipts))) out.line(safeLine(line, 400))
 }
 
@@ -93,6 +92,6 @@ function describeResult({ score, problem }: Receipt, best: Receipt | undefined):
   return [
     `Score: ${describeScore(score)}.`,
     ...(score.failure === undefined ? [] : [`First failure, in task ${score.failure}`]),
-    ...(isBeaten ? [`Version ${best!.version} still counts, with ${describeScore(best!.score!)}.`] : []),
+    ...(isBeaten ? [`Version ${best!.version} still counts, with ${best!.score!.points} points.`] : []),
   ]
 }

@@ -99,6 +99,9 @@ export class SessionBoard {
     const { lab, passed, help } = work
     const passes = passedTable(this.#store, lab)
     if (work.submission !== undefined) this.#schedulePublish()
+    // If an upload changed the anonymous progress, the time in the saved session would link the two.
+    const isHeartbeat = work.isWatching === true && work.submission === undefined
+    if (passed === undefined && help === undefined && !isHeartbeat) return this.#help.status(key)
     if (work.simulated !== undefined) this.#lastSimulatedAt = Date.now()
     if (!passes.has(key)) {
       if (passed === undefined && !help) return work.isWatching ? { needsResult: true } : {}

@@ -7,14 +7,11 @@ import type { Store } from '../session/store.ts'
 import { SubmissionLog, submissionsFileOf, type Participant, type Version } from './submission-log.ts'
 import { findFileProblem } from './submitted-files.ts'
 
-/**
- * Grades untrusted code, so it must use a sandbox. It returns a problem if this machine can't grade the code, and its
- * result is ignored once the signal has aborted.
- */
-export type ScoreSubmission = (
-  version: Pick<Version, 'lab' | 'files'>,
-  signal: AbortSignal,
-) => Promise<{ readonly score: Score } | { readonly problem: string }>
+/** A problem says why this machine can't score the code, in words for the participant. */
+export type ScoreResult = { readonly score: Score } | { readonly problem: string }
+
+/** Grades untrusted code, so it must use a sandbox, and limit the time. */
+export type ScoreSubmission = (version: Pick<Version, 'lab' | 'files'>, signal: AbortSignal) => Promise<ScoreResult>
 
 /** Keyed by {@link Version.digest}. */
 export const scoresTable = (store: Store): Map<string, Score> => store.table('scores')
@@ -34,7 +31,8 @@ export class SessionSubmissions {
   /** How long we've spent on each participant's code, in ms. */
   readonly #scoringMs = new Map<Participant, number>()
   readonly #ended = new AbortController()
-  #scoringJobs = 0
+  /** Each participant gets one job at a time. */
+  readonly #beingScored = new Set<Participant>()
 
   constructor(store: Store, scoreSubmission: ScoreSubmission | undefined) {
     this.#store = store
@@ -62,7 +60,7 @@ export class SessionSubmissions {
     const problem = findFileProblem(lab, submission.files)
     if (problem !== undefined) throw new RejectedRequestError(problem)
     try {
-      this.#saveSession(submittedAt)
+      this.#saveSession()
       const { version } = await log.add({ computer, name, id, lab, submittedAt, files: submission.files })
       this.#startScoring()
       return version
@@ -92,8 +90,8 @@ export class SessionSubmissions {
   }
 
   /** A restart and a report find the submissions through the session's file, which only exists once it has a row. */
-  #saveSession(submittedAt: string): void {
-    this.#store.table('last').set('submission', Date.parse(submittedAt))
+  #saveSession(): void {
+    this.#store.table('last').set('submitter', this.#participants().length)
     if (!existsSync(this.#store.file!)) throw this.#store.flush() ?? new Error("the session's file is missing")
   }
 
@@ -102,27 +100,27 @@ export class SessionSubmissions {
   }
 
   #startScoring(): void {
-    while (this.#scoreSubmission !== undefined && this.#scoringJobs < maxScoringJobs && !this.#ended.signal.aborted) {
+    while (this.#scoreSubmission !== undefined && this.#beingScored.size < maxScoringJobs) {
       const next = this.#findNextToScore()
-      if (next === undefined) return
+      if (next === undefined || this.#ended.signal.aborted) return
       void this.#score(this.#scoreSubmission, ...next)
     }
   }
 
-  /** Picks the participant who has used the least time, so that slow or repeated submissions can't starve the others. */
+  /** Picks the participant who has used the least time, so that one's slow or many versions wait behind the others'. */
   #findNextToScore(): [Participant, Version] | undefined {
     const isWaiting = ({ digest }: Version): boolean =>
       !this.#attempted.has(digest) && !scoresTable(this.#store).has(digest)
     const usedMs = (participant: Participant): number => this.#scoringMs.get(participant) ?? 0
     const [participant] = this.#participants()
-      .filter(({ versions }) => versions.some(isWaiting))
+      .filter((each) => !this.#beingScored.has(each) && each.versions.some(isWaiting))
       .sort((a, b) => usedMs(a) - usedMs(b))
     return participant && [participant, participant.versions.findLast(isWaiting)!]
   }
 
   async #score(scoreSubmission: ScoreSubmission, participant: Participant, version: Version): Promise<void> {
     const startedAt = performance.now()
-    this.#scoringJobs++
+    this.#beingScored.add(participant)
     this.#attempted.add(version.digest)
     const result = await scoreSubmission(version, this.#ended.signal).catch((error: unknown) => ({ error }))
     if (this.#ended.signal.aborted) return
@@ -134,7 +132,7 @@ export class SessionSubmissions {
       this.#problems.set(version.digest, "The presenter's grader failed.")
     }
     this.#scoringMs.set(participant, (this.#scoringMs.get(participant) ?? 0) + performance.now() - startedAt)
-    this.#scoringJobs--
+    this.#beingScored.delete(participant)
     this.#startScoring()
   }
 }

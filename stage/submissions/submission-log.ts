@@ -46,15 +46,23 @@ export interface Participant {
 
 interface Usage {
   readonly versions: number
+  readonly files: number
   readonly bytes: number
 }
 
+/** The session's limits keep its download within what `class grade` can open. */
 export const storageLimits = {
-  computer: { versions: 100, bytes: 2 * megabyte },
-  session: { versions: 10_000, bytes: 100 * megabyte },
+  computer: { versions: 100, files: 1000, bytes: 2 * megabyte },
+  session: { versions: 10_000, files: 50_000, bytes: 100 * megabyte },
 } as const satisfies Record<string, Usage>
 
-const unused: Usage = { versions: 0, bytes: 0 }
+const unused: Usage = { versions: 0, files: 0, bytes: 0 }
+
+function addUsage(usage: Usage | undefined, { files }: LogEntry, bytes: number): Usage {
+  const before = usage ?? unused
+  const fileCount = Object.values(files).flatMap(Object.keys).length
+  return { versions: before.versions + 1, files: before.files + fileCount, bytes: before.bytes + bytes }
+}
 
 export const submissionsFileOf = (sessionFile: string): string => sessionFile.replace(/(?:\.jsonl)?$/, '.submissions')
 
@@ -116,13 +124,15 @@ export class SubmissionLog {
     return repeated ?? this.#apply(entry, bytes)
   }
 
-  #checkLimits({ computer, name }: LogEntry, bytes: number): void {
-    const usage = { computer: this.#computers.get(computer) ?? unused, session: this.#total }
+  #checkLimits(entry: LogEntry, bytes: number): void {
+    const { computer, name } = entry
     for (const scope of ['computer', 'session'] as const) {
-      const limit = storageLimits[scope]
-      if (usage[scope].versions < limit.versions && usage[scope].bytes + bytes <= limit.bytes) continue
-      const amount = `${limit.versions.toLocaleString('en')} versions or ${limit.bytes / megabyte} MB`
-      throw new RejectedRequestError(`This ${scope} has reached its limit of ${amount} of submissions.`)
+      const usage = addUsage(scope === 'session' ? this.#total : this.#computers.get(computer), entry, bytes)
+      const limits = storageLimits[scope]
+      const unit = (['versions', 'files', 'bytes'] as const).find((each) => usage[each] > limits[each])
+      if (unit === undefined) continue
+      const limit = unit === 'bytes' ? `${limits.bytes / megabyte} MB` : `${limits[unit].toLocaleString('en')} ${unit}`
+      throw new RejectedRequestError(`This ${scope} has reached its limit for submissions (${limit}).`)
     }
     if (this.find(computer, name) === undefined && this.participants.size >= maxComputers)
       throw new RejectedRequestError(`The session is full (limit: ${maxComputers} participants).`)
@@ -135,9 +145,8 @@ export class SubmissionLog {
     this.participants.set(keyOf(entry), participant)
     participant.name = name
     participant.id = id
-    const add = (usage = unused): Usage => ({ versions: usage.versions + 1, bytes: usage.bytes + bytes })
-    this.#computers.set(computer, { ...add(this.#computers.get(computer)), latest: participant })
-    this.#total = add(this.#total)
+    this.#computers.set(computer, { ...addUsage(this.#computers.get(computer), entry, bytes), latest: participant })
+    this.#total = addUsage(this.#total, entry, bytes)
     this.#entries.push(entry)
 
     const digest = digestOf(files)

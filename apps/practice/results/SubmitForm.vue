@@ -41,8 +41,10 @@ async function submit(): Promise<void> {
   isSending.value = true
   problem.value = ''
   const { name, id } = asksForName.value ? identity : submitted.value!
+  const files = filesToSubmit(lab, work)
   try {
-    const { version } = await reporter.value!.send({ submission: { name, id, files: filesToSubmit(lab, work) } })
+    if (work.isUntouched && Object.keys(files).length === 1) throw new Error(text.untouched)
+    const { version } = await reporter.value!.send({ submission: { name, id, files } })
     if (version === undefined) throw new Error(unsupportedNotice)
     sentVersion.value = version
     isEditing.value = false
@@ -75,7 +77,7 @@ async function submit(): Promise<void> {
           {{ text.receipt(receipt.version, new Date(receipt.submittedAt)) }}
           <b v-if="receipt.score">{{ text.score(describeScore(receipt.score)) }}</b>
           <template v-else>{{ receipt.problem ? text.notScored(receipt.problem) : text.scoring }}</template>
-          {{ better && text.counts(better.version, describeScore(better.score!)) }}
+          {{ better && text.counts(better.version, better.score!.points) }}
         </template>
       </p>
     </div>
@@ -86,7 +88,9 @@ async function submit(): Promise<void> {
     </p>
     <p v-if="problem" class="trouble" role="alert">
       {{ text.failed(problem) }}
-      <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ text.download }}</button>
+      <button v-if="!work.isUntouched" type="button" class="text-link" @click="downloadLab(lab, work)">
+        {{ text.download }}
+      </button>
     </p>
     <p class="soft">{{ isEditing ? text.otherName : `${text.bestCounts} ${storageNotice}` }}</p>
   </form>

@@ -7,9 +7,7 @@ export function questionsSection(entries: readonly Entry[]): Markup | null {
   const questions = entries.filter(({ isQuestion }) => isQuestion)
   if (questions.length === 0) return null
   return html`<h2 id="questions">Questions (${questions.length})</h2>
-    <p class="soft">
-      Until you answer, the grades in doubt are empty and in no import. Run the commands in Peerlab’s directory.
-    </p>
+    <p class="soft">Until you answer, the grades in doubt are withheld. Run the commands in Peerlab’s directory.</p>
     <div class="panel">${questions.map(renderEntry)}</div>`
 }
 

@@ -3,25 +3,19 @@ import type { FailureDiagram, Mistake } from '@peerlab/engine/judging'
 import type { SubmittedFiles } from '../../../compiler/labs/lab-code.ts'
 import type { RuleExample } from '../../../stage/board/rule-cards.ts'
 import type { CodePreview, CodeScore, FailingTask } from '../../../stage/protocol/lab-board.ts'
-import type { ScoreSubmission } from '../../../stage/submissions/session-submissions.ts'
-import { sandboxed, type SubmissionGrader } from '../../class/submission-grader.ts'
 import { mistakesOf } from '../../grading/lab/contract-of.ts'
 import { findManifest, type Manifest } from '../../grading/lab/manifest.ts'
 import { detectLanguage } from '../../grading/languages/index.ts'
 import type { TaskVerdict } from '../../grading/report.ts'
 import { patchedSolution } from '../../labs/starter/solution-text.ts'
 import { FailureFinder } from './first-failure.ts'
-import { scoreSubmission } from './score-submission.ts'
 
-/** Runs code in the sandbox during a session, for the lab board's diagrams and for participants' scores. */
+/** Makes the runs behind the lab board's diagrams. */
 export class BoardRuns {
   readonly #examples = new FailureFinder()
   /** The presenter is waiting for a preview, so it doesn't queue behind the examples. */
   readonly #previews = new FailureFinder()
   readonly #mistakeRuns = new Map<string, Promise<TaskVerdict | undefined>>()
-  /** Starting a grader takes about as long as grading a lab, so we reuse them. */
-  readonly #idleGraders: SubmissionGrader[] = []
-  #isClosed = false
 
   /** Runs the lab's known-wrong solutions, starting with the task's own, until one breaks the rule. */
   async findExample(lab: string, { task, rule }: FailingTask): Promise<RuleExample | undefined> {
@@ -68,19 +62,8 @@ export class BoardRuns {
     }
   }
 
-  async scoreSubmission(...request: Parameters<ScoreSubmission>): ReturnType<ScoreSubmission> {
-    const grader = this.#idleGraders.pop() ?? sandboxed()
-    try {
-      return await scoreSubmission(grader, ...request)
-    } finally {
-      if (this.#isClosed) await grader.close()
-      else this.#idleGraders.push(grader)
-    }
-  }
-
   async close(): Promise<void> {
-    this.#isClosed = true
-    await Promise.all([this.#examples, this.#previews, ...this.#idleGraders].map((each) => each.close()))
+    await Promise.all([this.#examples.close(), this.#previews.close()])
   }
 }
 

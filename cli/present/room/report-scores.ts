@@ -8,14 +8,13 @@ import { Store } from '../../../stage/session/store.ts'
 import { scoresTable } from '../../../stage/submissions/session-submissions.ts'
 import type { Participant, SubmissionLog } from '../../../stage/submissions/submission-log.ts'
 import { runAll } from '../../class/grade-all.ts'
-import { sandboxed } from '../../class/submission-grader.ts'
 import { BatchProgress } from '../../shared/batch/progress.ts'
 import { exitOnSignals } from '../../shared/batch/stop-signals.ts'
 import type { Context } from '../../shared/context.ts'
 import { csvRows } from '../../shared/csv-cells.ts'
 import { columns, formatArgument, formatCount } from '../../shared/format.ts'
-import { scoreSubmission } from '../board/score-submission.ts'
-import { packSubmissions, participantId, rosterAsCsv } from './submissions-download.ts'
+import { Scorer } from '../scoring/scorer.ts'
+import { packSubmissions, participantId, rosterAsCsv } from '../scoring/submissions-download.ts'
 
 type Results = ReadonlyMap<string, Pick<Receipt, 'score' | 'problem'>>
 
@@ -39,10 +38,12 @@ export async function reportScores(context: Context, file: string, log: Submissi
 
   for (const line of ['', ...columns(toTable(rows, labs)), '', ...rows.flatMap(describeProblems)]) out.line(line)
   const path = (suffix: string): string => formatArgument(relative('.', `${base}-${suffix}`))
+  if (rows.some(({ total }) => total === undefined)) out.line('The command below tries again, with more time.')
   out.line(`Each score is the participant's best on the public tests. The table is also in ${path('scores.csv')}`)
   out.line('For reports and a similarity check, run this. To include hidden tests, add --key <file>.')
   const inputs = `${path('submissions.zip')} --roster ${path('roster.csv')} --labs ${formatArgument(labs.join())}`
-  out.line(`  npx peerlab class grade ${inputs} --out ${path('grades')}`)
+  // Without --anyway, one version that's only commented-out code would withhold its owner's grade.
+  out.line(`  npx peerlab class grade ${inputs} --anyway --out ${path('grades')}`)
 }
 
 /** Grades the code that the server hasn't. We don't save those scores, because the server may still own the file. */
@@ -62,8 +63,8 @@ async function completeScores(
   const progress = new BatchProgress(context, 'submissions', state)
   await runAll(
     pending,
-    { createGrader: sandboxed, jobs: availableParallelism(), signal: new AbortController().signal, progress },
-    scoreSubmission,
+    { createGrader: () => new Scorer(), jobs: availableParallelism(), signal: new AbortController().signal, progress },
+    (scorer, version, signal) => scorer.score(version, signal),
     ({ digest }, result) => results.set(digest, result instanceof Error ? { problem: result.message } : result),
   )
   return results
@@ -97,7 +98,7 @@ function toTable(rows: readonly Row[], labs: readonly string[]): string[][] {
 function describeProblems({ participant, counted }: Row): string[] {
   const problems = new Set(counted.flatMap((receipt) => receipt?.problem ?? []))
   const id = participantId(participant)
-  return Array.from(problems, (problem) => `Couldn't score ${id}: ${safeLine(problem)} Fix that, and report again.`)
+  return Array.from(problems, (problem) => `Couldn't score ${id}: ${safeLine(problem)}`)
 }
 
 function scoresAsCsv(rows: readonly Row[], labs: readonly string[]): string {

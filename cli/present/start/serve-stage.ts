@@ -11,6 +11,7 @@ import { gameLabs } from '../../simulate/arena/game-labs.ts'
 import type { BoardRuns } from '../board/board-runs.ts'
 import { requireBuildTools } from '../course-tree/build-tools.ts'
 import { assembleCourse } from '../course-tree/course-tree.ts'
+import { Scorer } from '../scoring/scorer.ts'
 import { AppBuilds, type Builder } from './app-builds.ts'
 import {
   builtDecks,
@@ -144,6 +145,7 @@ export async function withStageServer(
 
 /** These load the compilers and the grader, so we import each one on its first use. */
 function labServices() {
+  const scorer = new Scorer()
   let boardRuns: Promise<BoardRuns> | undefined
   const board = (): Promise<BoardRuns> =>
     (boardRuns ??= import('../board/board-runs.ts').then(({ BoardRuns }) => new BoardRuns()))
@@ -154,14 +156,17 @@ function labServices() {
     compileSent: async (...args) => await (await import('./compile-for-slide.ts')).compileUpload(...args),
     findExample: async (...args) => await (await board()).findExample(...args),
     previewCode: async (...args) => await (await board()).previewCode(...args),
-    scoreSubmission: async (...args) => await (await board()).scoreSubmission(...args),
+    scoreSubmission: scorer.score,
     arena: {
       labs: gameLabs().map(({ id }) => id),
       play: async (...args) =>
         await (await import('../../simulate/arena/play-audience-submissions.ts')).playAudienceSubmissions(...args),
     },
   } satisfies Partial<StageOptions>
-  // Ctrl+C can interrupt the import, and then there's nothing to close.
-  const close = async (): Promise<void> => await (await boardRuns?.catch(() => undefined))?.close()
+  async function close(): Promise<void> {
+    // Ctrl+C can interrupt the import, and then there's nothing to close.
+    const runs = await boardRuns?.catch(() => undefined)
+    await Promise.all([runs?.close(), scorer.close()])
+  }
   return { options, close }
 }

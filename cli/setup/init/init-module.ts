@@ -24,7 +24,7 @@ import {
 } from '../../labs/workspace/workspace-files.ts'
 import { repairPaths } from './repair-paths.ts'
 
-const gitignore = ['node_modules/', '.peerlab/', '.slidev/', 'dist/', ...junkPatterns, ''].join('\n')
+const gitignore = ['node_modules/', '.peerlab/', '.slidev/', 'dist/', '/room-[0-9]*', ...junkPatterns, ''].join('\n')
 
 /** The template: a small working module with the standard directory layout. */
 const templateDir = join(import.meta.dirname, 'new-module')

@@ -153,3 +153,14 @@ test('says when the code passes more tasks than any submitted version', async ()
   expect(page.text()).toContain(strings.submit.reminder)
   expect(page.get('.submit-form').text()).toContain('(2 instead of 1)')
 })
+
+test("the starter code isn't submitted", async () => {
+  const { page, requests, labWork } = await open()
+  labWork.work.value.isUntouched = true
+  await page.get('.submit-form').trigger('submit')
+  await settle()
+  expect([page.get('.submit-form [role=alert]').text(), requests.length]).toEqual([
+    strings.submit.failed(strings.submit.untouched),
+    1,
+  ])
+})

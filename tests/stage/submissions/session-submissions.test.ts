@@ -107,6 +107,17 @@ test('the board counts the participants, and no window or slide gets a name or t
   expect(readFileSync(sessionFile, 'utf8')).not.toContain('Ada')
 })
 
+test("a submission leaves the computer's anonymous progress alone, so their times can't link the two", async () => {
+  const { post, status } = await open()
+  await post({ from: 'one', passed: ['deliver'] })
+  const progress = () => [...Store.snapshot(sessionFile).table(`effort ${lab}`).values()]
+  const before = progress()
+  vi.setSystemTime(timeAt(5))
+  await post({ from: 'one', isWatching: true, submission: { name: 'Ada', files: filesOf('10') } })
+  await status('one')
+  expect([progress(), before.length]).toEqual([before, 1])
+})
+
 test("a challenge's page submits its lab", async () => {
   const { post, status } = await open()
   const files = { [`${lab}-challenge`]: { 'broadcast.ts': '' } }
@@ -137,8 +148,10 @@ test("refuses an ungraded lab, and a rehearsal's way into a session that isn't s
 
 test.each([
   ['computer', 'versions', 2, 'one'],
+  ['computer', 'files', 2, 'one'],
   ['computer', 'bytes', 400, 'one'],
   ['session', 'versions', 2, 'two'],
+  ['session', 'files', 2, 'two'],
   ['session', 'bytes', 400, 'two'],
 ])("a %s's limit on %s refuses new code, but not a repeat", async (scope, unit, limit, from) => {
   const before = storageLimits[scope][unit]
@@ -199,11 +212,11 @@ test("one participant's many versions wait behind another's first", async () => 
   const { submit } = await open({
     scoreSubmission: ({ files }) => new Promise((resolve) => running.push({ files, resolve })),
   })
-  for (let points = 1; points <= 6; points++) await submit('one', String(points))
+  for (let points = 1; points <= 3; points++) await submit('one', String(points))
   await submit('two', '99')
   running[0].resolve({ score: scoreOf(1) })
   await submit('two', '99')
-  expect(running.at(-1).files).toEqual(filesOf('99'))
+  expect(running.slice(0, 2).map(({ files }) => files)).toEqual([filesOf('1'), filesOf('99')])
 })
 
 test('opens a log in format 1, and leaves a newer one alone', async () => {

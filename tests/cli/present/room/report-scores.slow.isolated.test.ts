@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { beforeEach, expect, inject, onTestFinished, test } from 'vitest'
-import { BoardRuns } from '../../../../cli/present/board/board-runs.ts'
 import { sessionsDir } from '../../../../cli/present/room/saved-room.ts'
+import { Scorer } from '../../../../cli/present/scoring/scorer.ts'
 import { projectRoot, workspaceRoot } from '../../../../cli/shared/project.ts'
 import { copyDirectory } from '../../../../shared/copy-directory.ts'
 import { labWorkPath } from '../../../../stage/protocol/messages.ts'
@@ -35,9 +35,9 @@ async function open(options: RoomOptions = {}) {
 }
 
 test('`lab submit` prints the receipt and the score, and a check says when there is more to submit', async () => {
-  const runs = new BoardRuns()
-  onTestFinished(() => runs.close())
-  const { submit } = await open({ scoreSubmission: (...args) => runs.scoreSubmission(...args) })
+  const scorer = new Scorer()
+  onTestFinished(() => scorer.close())
+  const { submit } = await open({ scoreSubmission: scorer.score })
   expect((await submit('gossip')).stderr).toContain("You haven't edited")
   save('03-gossip/gossip.ts', echoing)
   expect(await submit('gossip')).toMatchObject({ code: 2, stderr: expect.stringContaining('--name "Your Name"') })
@@ -50,9 +50,7 @@ test('`lab submit` prints the receipt and the score, and a check says when there
   save('03-gossip/gossip.ts', solution)
   expect((await call(['lab', 'check', 'gossip'])).stdout).toContain('(10 instead of 6). Run: npx peerlab lab submit')
   save('03-gossip/gossip.ts', '{')
-  expect((await submit('gossip')).stdout).toMatch(
-    /Score: 0 of 100[^]*Version 1 still counts, with 55 of 100 points\.\n$/,
-  )
+  expect((await submit('gossip')).stdout).toMatch(/Score: 0 of 100[^]*Version 1 still counts, with 55 points\.\n$/)
 })
 
 test('`class grade` gives the scores in the table, which scores what the server left', async () => {
@@ -63,6 +61,8 @@ test('`class grade` gives the scores in the table, which scores what the server 
     'lib/mine.ts': solution.replaceAll("'../", "'../../"),
   })
   await post('a', '=Ada', '03-gossip', { 'gossip.ts': '{' })
+  const starter = readFileSync(join(workspaceRoot, 'labs', '03-gossip', 'gossip.ts'), 'utf8')
+  await post('b', '=Ada', '03-gossip', { 'gossip.ts': starter + solution.replaceAll(/^/gm, '// ') })
   await post('b', '=Ada', '03-gossip', { 'gossip.ts': echoing })
   const onCall = readdirSync(join(workspaceRoot, 'labs', '16g-on-call')).filter((name) => /^[^.]+\.ts$/.test(name))
   await post(
@@ -104,4 +104,11 @@ test('a submission has the challenge and the helpers, and `--no-names` writes no
   const cwd = createTempDir()
   expect((await call(['session', 'report', '--no-names'], { cwd })).stdout).toContain('The session has submissions.')
   expect(readdirSync(cwd).sort()).toEqual([`${base}.csv`, `${base}.html`])
+})
+
+test('code that outlasts the time limit gets a problem instead of a score', async () => {
+  const version = { lab: '03-gossip', files: { '03-gossip': { 'gossip.ts': solution } } }
+  expect(await new Scorer(1).score(version, new AbortController().signal)).toEqual({
+    problem: 'Scoring took more than 0.001 seconds.',
+  })
 })

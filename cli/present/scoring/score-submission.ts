@@ -1,7 +1,8 @@
-import { zipSync, strToU8 } from 'fflate'
-import type { Score, Submission } from '../../../stage/protocol/submissions.ts'
-import type { ScoreSubmission } from '../../../stage/submissions/session-submissions.ts'
-import type { SubmissionGrader } from '../../class/submission-grader.ts'
+import { zipSync } from 'fflate'
+import type { Score } from '../../../stage/protocol/submissions.ts'
+import type { ScoreResult } from '../../../stage/submissions/session-submissions.ts'
+import type { Version } from '../../../stage/submissions/submission-log.ts'
+import { sandboxed } from '../../class/submission-grader.ts'
 import { readLabSubmissions } from '../../class/submissions/read-lab-submissions.ts'
 import { CompilerUnavailable } from '../../grading/lab-program.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
@@ -9,19 +10,14 @@ import { languageNames } from '../../grading/languages/language.ts'
 import { describeFailure, passedTasks, type LabReport } from '../../grading/report.ts'
 import type { PublicTests } from '../../grading/submission/choose-work.ts'
 import { unpackArchive } from '../../grading/submission/entries.ts'
+import { archiveEntries } from './submissions-download.ts'
 
-/** Returns a submission's files by their paths in a download. */
-export function archiveEntries(filesByLab: Submission['files'], prefix = ''): [path: string, bytes: Uint8Array][] {
-  return Object.entries(filesByLab).flatMap(([lab, files]) =>
-    Object.entries(files).map(([path, text]): [string, Uint8Array] => [`${prefix}${lab}/${path}`, strToU8(text)]),
-  )
-}
+const grader = sandboxed()
+/** The parent stops us by ending this process. */
+const { signal } = new AbortController()
 
-/** Reads and grades one version as `class grade` does without a key, so that both give it the same score. */
-export async function scoreSubmission(
-  grader: SubmissionGrader,
-  ...[{ lab, files }, signal]: Parameters<ScoreSubmission>
-): ReturnType<ScoreSubmission> {
+/** Reads and grades one version as `class grade --anyway` does without a key, so that both give it the same score. */
+export async function scoreSubmission({ lab, files }: Pick<Version, 'lab' | 'files'>): Promise<ScoreResult> {
   const name = 'submission'
   const manifest = findManifest(lab)
   const root = await unpackArchive(name, zipSync(Object.fromEntries(archiveEntries(files)), { level: 0 }))
@@ -30,7 +26,7 @@ export async function scoreSubmission(
     return passedTasks(await grader.grade({ manifest: candidateLab, labSubmission, signal }))
   }
   try {
-    const [labSubmission] = await readLabSubmissions({ name, root }, [manifest], { publicTests })
+    const [labSubmission] = await readLabSubmissions({ name, root }, [manifest], { publicTests, anyway: true })
     return { score: toScore(await grader.grade({ manifest, labSubmission: labSubmission!, signal })) }
   } catch (error) {
     if (!(error instanceof CompilerUnavailable) || error.unsupportedLanguage === undefined) throw error

@@ -1,10 +1,16 @@
 /** Turns a session's submissions into a download and a roster that `class grade` reads like any other. */
 import { strToU8, zipSync, type Zippable } from 'fflate'
 import { stringify } from 'yaml'
-import type { Participant } from '../../../stage/submissions/submission-log.ts'
+import type { Participant, Version } from '../../../stage/submissions/submission-log.ts'
 import { gradescopeFile } from '../../class/submissions/platform-names.ts'
 import { csvRows } from '../../shared/csv-cells.ts'
-import { archiveEntries } from '../board/score-submission.ts'
+
+/** Returns a submission's files by their paths in a download. */
+export function archiveEntries(filesByLab: Version['files'], prefix = ''): [path: string, bytes: Uint8Array][] {
+  return Object.entries(filesByLab).flatMap(([lab, files]) =>
+    Object.entries(files).map(([path, text]): [string, Uint8Array] => [`${prefix}${lab}/${path}`, strToU8(text)]),
+  )
+}
 
 /** Returns an ID such as `ada-lovelace-3`, which is unique, and safe in a path or a command. */
 export function participantId({ name, number }: Participant): string {
