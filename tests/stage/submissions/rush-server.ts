@@ -1,0 +1,63 @@
+/** A shared server without slides, for the rush test and its benchmark. `startServer()` runs it as a child process. */
+import '../../../cli/present/start/end-with-parent.ts'
+import { open, type FileHandle } from 'node:fs/promises'
+import type { BoardRuns } from '../../../cli/present/board/board-runs.ts'
+import { Store } from '../../../stage/session/store.ts'
+import { StageServer } from '../../../stage/stage-server.ts'
+import type { ScoreSubmission } from '../../../stage/submissions/session-submissions.ts'
+import type { ServerOptions } from './rush-client.ts'
+
+const { workspace, sessionFile, scorer, disk, port, key } = JSON.parse(process.argv[2]!) as ServerOptions & {
+  readonly port: number
+  readonly key: string
+}
+
+/** Never settles. It's shared so that its waiters, and the files that they have open, aren't garbage collected. */
+const forever = new Promise<never>(() => {})
+const block = (event: string) => (): Promise<never> => {
+  process.send!(event)
+  return forever
+}
+const unused = (): Promise<never> => Promise.reject(new Error('This server only takes submissions.'))
+
+// `peerlab start` loads many of the grader's modules before it listens, which shortens the import below.
+if (scorer === 'sandbox') await import('../../../cli/present/start/present-slides.ts')
+let boardRuns: Promise<BoardRuns> | undefined
+/** Mirrors `labServices()` in serve-stage.ts, whose server can't start without building the decks. */
+const scoreInSandbox: ScoreSubmission = async (...request) => {
+  boardRuns ??= import('../../../cli/present/board/board-runs.ts').then(({ BoardRuns }) => new BoardRuns())
+  return await (await boardRuns).scoreSubmission(...request)
+}
+
+if (disk === 'stalled') {
+  await using file = await open(import.meta.filename)
+  const prototype = Object.getPrototypeOf(file) as FileHandle
+  prototype.sync = block('syncing')
+}
+
+const server = new StageServer({
+  decks: unused,
+  phone: unused,
+  practice: unused,
+  embed: unused,
+  read: unused,
+  record: unused,
+  runLive: unused,
+  bundleFile: unused,
+  bundleSent: unused,
+  scoreSubmission: scorer === 'sandbox' ? scoreInSandbox : block('scoring'),
+  store: () => new Store(sessionFile),
+  workspace,
+  port,
+  entry: 'slides.md',
+  shared: { key, host: () => '127.0.0.1' },
+})
+async function stop(): Promise<void> {
+  await Promise.all([server.close(), (await boardRuns)?.close()])
+  process.exit()
+}
+process.once('SIGTERM', () => void stop())
+// Ctrl+C reaches the whole process group, but the benchmark still has to finish its measurements.
+process.on('SIGINT', () => {})
+await server.listen()
+process.send!('listening')
