@@ -13,6 +13,7 @@ const benchmarks: ReadonlyMap<string, string> = new Map([
   ['process', './engine/whole-process.ts'],
   ['stage', './stage/main.ts'],
   ['start', './stage/start.ts'],
+  ['submissions', './stage/submissions.ts'],
 ])
 
 // Each benchmark parses `process.argv` itself, so remove the name.
