@@ -113,7 +113,7 @@ export const strings = {
     receipt: (version: number, time: Date) => `Version ${version} was received at ${time.toLocaleTimeString()}.`,
     scoring: 'Waiting for the score…',
     score: (score: string) => `Score: ${score}.`,
-    notScored: (problem: string) => `${problem} Your code can be scored later.`,
+    notScored: (problem: string) => `It’s stored, but not scored. ${problem}`,
     counts: (version: number, points: number) => `Version ${version} still counts, with ${points} points.`,
     untouched: 'You haven’t edited the starter code yet.',
     failure: (version: number, failure: string) => `Version ${version} fails task ${failure}`,

@@ -43,7 +43,7 @@ export interface GraderOptions extends SandboxOptions {
 const deadlineExtension = { msPerCall: 50, maxCalls: 60_000 }
 
 /** A time limit or a killed sandbox produces no grade, because another machine might pass. `grade()` doesn't retry it. */
-class GradingInterrupted extends ExecutionError {}
+export class GradingInterrupted extends ExecutionError {}
 
 const retryAdvice = 'Try again when the machine has less load and more free memory.'
 

@@ -87,7 +87,7 @@ async function poll(session: LabSession, { id }: Manifest, version: number): Pro
 }
 
 function describeResult({ score, problem }: Receipt, best: Receipt | undefined): string[] {
-  if (score === undefined) return [`${problem} Your code can be scored later.`]
+  if (score === undefined) return [`Stored, but not scored. ${problem}`]
   const isBeaten = best!.score!.points > score.points
   return [
     `Score: ${describeScore(score)}.`,

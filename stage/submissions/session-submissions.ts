@@ -16,8 +16,8 @@ export type ScoreSubmission = (version: Pick<Version, 'lab' | 'files'>, signal: 
 /** Keyed by {@link Version.digest}. */
 export const scoresTable = (store: Store): Map<string, Score> => store.table('scores')
 
-/** Leaves half of the cores to the slides. */
-const maxScoringJobs = Math.ceil(Math.min(availableParallelism(), 8) / 2)
+/** A job runs at low priority, but needs about 400 MB. */
+const maxScoringJobs = Math.min(availableParallelism(), 4)
 
 /** Stores participants' submissions, and scores them in the background. Nothing here reaches another participant. */
 export class SessionSubmissions {

@@ -18,10 +18,16 @@ import { packSubmissions, participantId, rosterAsCsv } from '../scoring/submissi
 
 type Results = ReadonlyMap<string, Pick<Receipt, 'score' | 'problem'>>
 
+/** One participant's result for one lab. */
+interface Cell {
+  readonly best: Receipt | undefined
+  /** Why versions that might be better have no score. The lab's score is then unknown. */
+  readonly problems: readonly string[]
+}
+
 interface Row {
   readonly participant: Participant
-  /** The version that counts for each lab. It has a problem instead of a score if the best version is unknown. */
-  readonly counted: readonly (Receipt | undefined)[]
+  readonly cells: readonly Cell[]
   readonly total: number | undefined
 }
 
@@ -38,7 +44,8 @@ export async function reportScores(context: Context, file: string, log: Submissi
 
   for (const line of ['', ...columns(toTable(rows, labs)), '', ...rows.flatMap(describeProblems)]) out.line(line)
   const path = (suffix: string): string => formatArgument(relative('.', `${base}-${suffix}`))
-  if (rows.some(({ total }) => total === undefined)) out.line('The command below tries again, with more time.')
+  if (rows.some(({ total }) => total === undefined))
+    out.line('Those scores are empty in the CSV file. The command below tries again.')
   out.line(`Each score is the participant's best on the public tests. The table is also in ${path('scores.csv')}`)
   out.line('For reports and a similarity check, run this. To include hidden tests, add --key <file>.')
   const inputs = `${path('submissions.zip')} --roster ${path('roster.csv')} --labs ${formatArgument(labs.join())}`
@@ -71,44 +78,51 @@ async function completeScores(
 }
 
 function toRow(participant: Participant, labs: readonly string[], results: Results): Row {
-  const counted = labs.map((lab) => {
+  const cells = labs.map((lab): Cell => {
     const versions = participant.versions.filter((version) => version.lab === lab)
     const receipts = versions.map((version): Receipt => ({ ...version, ...results.get(version.digest) }))
     const best = bestReceipt(receipts)
     const hasFullScore = best !== undefined && best.score!.points === best.score!.maxPoints
-    return hasFullScore ? best : (receipts.find(({ score }) => score === undefined) ?? best)
+    return { best, problems: hasFullScore ? [] : receipts.flatMap(({ problem }) => problem ?? []) }
   })
-  const isKnown = counted.every((receipt) => receipt?.problem === undefined)
-  const total = counted.reduce((sum, receipt) => sum + (receipt?.score?.points ?? 0), 0)
-  return { participant, counted, total: isKnown ? total : undefined }
+  const isKnown = cells.every(({ problems }) => problems.length === 0)
+  const total = cells.reduce((sum, { best }) => sum + (best?.score!.points ?? 0), 0)
+  return { participant, cells, total: isKnown ? total : undefined }
 }
 
 function toTable(rows: readonly Row[], labs: readonly string[]): string[][] {
   const hasTotal = labs.length > 1
-  const cells = rows.map(({ participant, counted, total }) => [
+  const lines = rows.map(({ participant, cells, total }) => [
     participantId(participant),
     safeLine(participant.name),
     safeLine(participant.id),
-    ...counted.map((receipt) => (receipt === undefined ? '-' : String(receipt.score?.points ?? 'not scored'))),
+    ...cells.map(formatCell),
     ...(hasTotal ? [String(total ?? '')] : []),
   ])
-  return [['Participant', 'Name', 'ID or email', ...labs, ...(hasTotal ? ['Total'] : [])], ...cells]
+  return [['Participant', 'Name', 'ID or email', ...labs, ...(hasTotal ? ['Total'] : [])], ...lines]
 }
 
-function describeProblems({ participant, counted }: Row): string[] {
-  const problems = new Set(counted.flatMap((receipt) => receipt?.problem ?? []))
-  const id = participantId(participant)
-  return Array.from(problems, (problem) => `Couldn't score ${id}: ${safeLine(problem)}`)
+function formatCell({ best, problems }: Cell): string {
+  if (problems.length === 0) return String(best?.score!.points ?? '-')
+  return best === undefined ? 'not scored' : `${best.score!.points} or more`
+}
+
+function describeProblems({ participant, cells }: Row): string[] {
+  const problems = new Set(cells.flatMap((cell) => cell.problems))
+  return Array.from(problems, (problem) => `Couldn't score ${participantId(participant)}. ${safeLine(problem)}`)
 }
 
 function scoresAsCsv(rows: readonly Row[], labs: readonly string[]): string {
   const labColumns = labs.flatMap((lab) => [lab, `${lab}/version`, `${lab}/submitted_at`])
-  const cells = rows.map(({ participant, counted, total }) => [
+  const lines = rows.map(({ participant, cells, total }) => [
     participantId(participant),
     participant.name,
     participant.id,
     total,
-    ...counted.flatMap((receipt) => [receipt?.score?.points, receipt?.version, receipt?.submittedAt]),
+    ...cells.flatMap(({ best, problems }) => {
+      const counted = problems.length === 0 ? best : undefined
+      return [counted?.score!.points, counted?.version, counted?.submittedAt]
+    }),
   ])
-  return csvRows([['id', 'name', 'id_or_email', 'score', ...labColumns], ...cells])
+  return csvRows([['id', 'name', 'id_or_email', 'score', ...labColumns], ...lines])
 }

@@ -4,12 +4,14 @@ import type { ScoreResult } from '../../../stage/submissions/session-submissions
 import type { Version } from '../../../stage/submissions/submission-log.ts'
 import { sandboxed } from '../../class/submission-grader.ts'
 import { readLabSubmissions } from '../../class/submissions/read-lab-submissions.ts'
+import { GradingInterrupted } from '../../grading/grader.ts'
 import { CompilerUnavailable } from '../../grading/lab-program.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
 import { languageNames } from '../../grading/languages/language.ts'
 import { describeFailure, passedTasks, type LabReport } from '../../grading/report.ts'
 import type { PublicTests } from '../../grading/submission/choose-work.ts'
 import { unpackArchive } from '../../grading/submission/entries.ts'
+import { endSentence } from '../../shared/format.ts'
 import { archiveEntries } from './submissions-download.ts'
 
 const grader = sandboxed()
@@ -29,6 +31,7 @@ export async function scoreSubmission({ lab, files }: Pick<Version, 'lab' | 'fil
     const [labSubmission] = await readLabSubmissions({ name, root }, [manifest], { publicTests, anyway: true })
     return { score: toScore(await grader.grade({ manifest, labSubmission: labSubmission!, signal })) }
   } catch (error) {
+    if (error instanceof GradingInterrupted) return { problem: endSentence(`Scoring stopped: ${error.message}`) }
     if (!(error instanceof CompilerUnavailable) || error.unsupportedLanguage === undefined) throw error
     return { problem: `The presenter's computer has no working ${languageNames[error.unsupportedLanguage]} compiler.` }
   }

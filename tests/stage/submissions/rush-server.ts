@@ -1,10 +1,9 @@
 /** A shared server without slides, for the rush test and its benchmark. `startServer()` runs it as a child process. */
 import '../../../cli/present/start/end-with-parent.ts'
 import { open, type FileHandle } from 'node:fs/promises'
-import type { BoardRuns } from '../../../cli/present/board/board-runs.ts'
+import { Scorer } from '../../../cli/present/scoring/scorer.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { StageServer } from '../../../stage/stage-server.ts'
-import type { ScoreSubmission } from '../../../stage/submissions/session-submissions.ts'
 import type { ServerOptions } from './rush-client.ts'
 
 const { workspace, sessionFile, scorer, disk, port, key } = JSON.parse(process.argv[2]!) as ServerOptions & {
@@ -20,14 +19,7 @@ const block = (event: string) => (): Promise<never> => {
 }
 const unused = (): Promise<never> => Promise.reject(new Error('This server only takes submissions.'))
 
-// `peerlab start` loads many of the grader's modules before it listens, which shortens the import below.
-if (scorer === 'sandbox') await import('../../../cli/present/start/present-slides.ts')
-let boardRuns: Promise<BoardRuns> | undefined
-/** Mirrors `labServices()` in serve-stage.ts, whose server can't start without building the decks. */
-const scoreInSandbox: ScoreSubmission = async (...request) => {
-  boardRuns ??= import('../../../cli/present/board/board-runs.ts').then(({ BoardRuns }) => new BoardRuns())
-  return await (await boardRuns).scoreSubmission(...request)
-}
+const sandbox = new Scorer()
 
 if (disk === 'stalled') {
   await using file = await open(import.meta.filename)
@@ -45,7 +37,7 @@ const server = new StageServer({
   runLive: unused,
   bundleFile: unused,
   bundleSent: unused,
-  scoreSubmission: scorer === 'sandbox' ? scoreInSandbox : block('scoring'),
+  scoreSubmission: scorer === 'sandbox' ? sandbox.score : block('scoring'),
   store: () => new Store(sessionFile),
   workspace,
   port,
@@ -53,7 +45,7 @@ const server = new StageServer({
   shared: { key, host: () => '127.0.0.1' },
 })
 async function stop(): Promise<void> {
-  await Promise.all([server.close(), (await boardRuns)?.close()])
+  await Promise.all([server.close(), sandbox.close()])
   process.exit()
 }
 process.once('SIGTERM', () => void stop())

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
-import { beforeEach, expect, inject, onTestFinished, test } from 'vitest'
+import { beforeEach, expect, inject, onTestFinished, test, vi } from 'vitest'
 import { sessionsDir } from '../../../../cli/present/room/saved-room.ts'
 import { Scorer } from '../../../../cli/present/scoring/scorer.ts'
 import { projectRoot, workspaceRoot } from '../../../../cli/shared/project.ts'
@@ -104,6 +104,24 @@ test('a submission has the challenge and the helpers, and `--no-names` writes no
   const cwd = createTempDir()
   expect((await call(['session', 'report', '--no-names'], { cwd })).stdout).toContain('The session has submissions.')
   expect(readdirSync(cwd).sort()).toEqual([`${base}.csv`, `${base}.html`])
+})
+
+test("a version that can't be scored leaves the score open", async () => {
+  vi.stubEnv('PATH', '')
+  onTestFinished(() => vi.unstubAllEnvs())
+  const { post } = await open({
+    scoreSubmission: async ({ files }) =>
+      'gossip.ts' in files['03-gossip'] ? { score: { points: 55, maxPoints: 100, tasksPassed: 6 } } : { problem: '' },
+  })
+  await post('a', 'Ada', '03-gossip', { 'gossip.ts': echoing })
+  await post('a', 'Ada', '03-gossip', { 'gossip.go': solutionOf('03-gossip/go/gossip.go') })
+  const cwd = createTempDir()
+  expect((await call(['session', 'report'], { cwd })).stdout.split('\n').slice(2, 5)).toEqual([
+    '  ada-1        Ada                55 or more',
+    '',
+    "Couldn't score ada-1. The presenter's computer has no working Go compiler.",
+  ])
+  expect(readFileSync(join(cwd, `${base}-scores.csv`), 'utf8').split('\r\n')[1]).toBe('ada-1,Ada,,,,,')
 })
 
 test('code that outlasts the time limit gets a problem instead of a score', async () => {
