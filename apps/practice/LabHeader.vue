@@ -110,6 +110,9 @@ h1 {
     gap: 16px;
     grid-column: 1 / -1;
   }
+  .name > a {
+    flex: none;
+  }
   h1 {
     margin: 0;
   }

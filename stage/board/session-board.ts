@@ -62,6 +62,8 @@ export class SessionBoard {
   readonly #projection: Projection
   readonly #taskCache = new Map<string, readonly BoardTask[]>()
   readonly #countSubmitted: (lab: string) => number
+  /** The labs and computers that have a submission. It's never saved, because it links progress to a name. */
+  readonly #submitters = new Set<string>()
   readonly #onRehearsalRemoved: () => void
   readonly #refreshTimer: ReturnType<typeof setInterval>
   #publishTimer: ReturnType<typeof setTimeout> | undefined
@@ -95,9 +97,10 @@ export class SessionBoard {
   }
 
   /** Records a result, a heartbeat, or a request for help. Throws if the session is full or the request is refused. */
-  record(key: string, work: LabWork): Omit<LabWorkReceipt, 'number'> {
+  record(key: string, work: LabWork, hasSubmitted = false): Omit<LabWorkReceipt, 'number'> {
     const { lab, passed, help } = work
     const passes = passedTable(this.#store, lab)
+    if (hasSubmitted) this.#submitters.add(`${lab} ${key}`)
     if (work.submission !== undefined) this.#schedulePublish()
     // If an upload changed the anonymous progress, the time in the saved session would link the two.
     const isHeartbeat = work.isWatching === true && work.submission === undefined
@@ -239,7 +242,8 @@ export class SessionBoard {
     }))
     groups.sort((a, b) => b.people.length - a.people.length || a.id.localeCompare(b.id))
     const sentCode = this.#inbox.list(lab).map((row) => (isRemoved(this.#room, row.name) ? { ...row, name: '' } : row))
-    return { lab, stops, groups, sentCode, submitted: this.#countSubmitted(lab) }
+    const waiting = people.filter(({ key, state }) => state !== 'offline' && !this.#submitters.has(`${lab} ${key}`))
+    return { lab, stops, groups, sentCode, submitted: this.#countSubmitted(lab), unsubmitted: waiting.length }
   }
 
   #describePerson({ key, durationMs, isWatching }: StuckComputer): StuckPerson {

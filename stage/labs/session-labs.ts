@@ -154,7 +154,8 @@ export class SessionLabs {
     const stored = submission && { version: await this.#submit(submitter, work, submission) }
     const receipt = files === undefined ? { number: 0 } : await this.#receiveFiles(work, files)
     const submitted = this.#submissions.status(submitter, mainLabOf(lab))
-    return { ...receipt, ...stored, submitted, ...this.board.record(this.#keyOf('progress', from), work) }
+    const help = this.board.record(this.#keyOf('progress', from), work, Boolean(submitted?.receipts.length))
+    return { ...receipt, ...stored, submitted, ...help }
   }
 
   /** Returns the labs that at least one participant has opened. */

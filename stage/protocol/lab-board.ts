@@ -68,6 +68,8 @@ export interface LabBoard {
   readonly sentCode: readonly SentCode[]
   /** The number of participants who have submitted the lab. */
   readonly submitted: number
+  /** The number of online computers that haven't. After a restart, one counts until its next report. */
+  readonly unsubmitted: number
 }
 
 /** The people who are stuck on one rule. Their bugs may differ. */

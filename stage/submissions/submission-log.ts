@@ -39,6 +39,7 @@ export interface Version extends Pick<LogEntry, 'lab' | 'submittedAt' | 'files'>
 export interface Participant {
   /** In order of first submission, starting at 1. */
   readonly number: number
+  readonly computer: string
   name: string
   id: string
   readonly versions: Version[]
@@ -141,7 +142,7 @@ export class SubmissionLog {
   #apply(entry: LogEntry, bytes: number): Version {
     const { computer, name, id, lab, submittedAt, files } = entry
     const number = this.participants.size + 1
-    const participant = this.find(computer, name) ?? { number, name, id, versions: [] }
+    const participant = this.find(computer, name) ?? { number, computer, name, id, versions: [] }
     this.participants.set(keyOf(entry), participant)
     participant.name = name
     participant.id = id

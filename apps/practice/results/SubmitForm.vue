@@ -1,8 +1,9 @@
 <!-- During a session, submits the lab to the presenter, and shows the receipt and the score. -->
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, reactive, ref, useTemplateRef } from 'vue'
 import { messageOf } from '../../../shared/contain.ts'
-import { bestReceipt, describeScore, storageNotice, unsupportedNotice } from '../../../stage/protocol/submissions.ts'
+import { bestReceipt, describeScore, maxIdentityChars } from '../../../stage/protocol/submissions.ts'
+import { storageNotice, unsupportedNotice } from '../../../stage/protocol/submissions.ts'
 import type { Lab } from '../../../ui/labs/code/labs.ts'
 import type { Work } from '../../../ui/labs/code/work.ts'
 import { downloadLab, filesToSubmit } from '../files.ts'
@@ -12,11 +13,13 @@ import type { LabSharing } from '../use-lab-sharing.ts'
 const { lab, work, sharing } = defineProps<{ lab: Lab; work: Work; sharing: LabSharing }>()
 
 const text = strings.submit
+const field = { dir: 'auto', maxlength: maxIdentityChars }
 const { reporter, status, improvement } = sharing
 const submitted = computed(() => status.value.submitted)
 const identity = reactive({ name: '', id: '' })
 const isEditing = ref(false)
 const asksForName = computed(() => isEditing.value || submitted.value === undefined)
+const submitButton = useTemplateRef('submitButton')
 const isSending = ref(false)
 const problem = ref('')
 /** Code that was submitted before gets its earlier version back. */
@@ -30,14 +33,16 @@ const better = computed(() => {
   return best?.score && receipt.value?.score && best.score.points > receipt.value.score.points ? best : undefined
 })
 
-function edit(): void {
+function toggleEditing(): void {
   const { name, id } = submitted.value!
   Object.assign(identity, { name, id })
-  isEditing.value = true
+  isEditing.value = !isEditing.value
 }
 
 async function submit(): Promise<void> {
   if (isSending.value) return
+  // The fields disappear once there's a receipt, and would take the focus with them.
+  submitButton.value!.focus()
   isSending.value = true
   problem.value = ''
   const { name, id } = asksForName.value ? identity : submitted.value!
@@ -60,18 +65,21 @@ async function submit(): Promise<void> {
   <form class="submit-form panel" :aria-label="text.submit" @submit.prevent="submit">
     <div class="row">
       <template v-if="asksForName">
-        <label
-          >{{ text.name }}<input v-model="identity.name" name="name" autocomplete="name" dir="auto" required
-        /></label>
-        <label>{{ text.id }}<input v-model="identity.id" name="id" dir="auto" /></label>
+        <label>
+          {{ text.name }}
+          <input v-model="identity.name" v-bind="field" name="name" autocomplete="name" pattern=".*\S.*" required />
+        </label>
+        <label>{{ text.id }}<input v-model="identity.id" v-bind="field" name="id" /></label>
       </template>
-      <button type="submit" class="button" :class="{ 'is-main': !receipt || improvement }" :aria-busy="isSending">
+      <button ref="submitButton" type="submit" class="button" :class="{ 'is-main': !receipt || improvement }">
         {{ isSending ? text.sending : receipt ? text.again : text.submit }}
       </button>
       <p v-if="!asksForName">
-        {{ text.as }} <bdi>{{ submitted!.name }}</bdi> <bdi v-if="submitted!.id">({{ submitted!.id }})</bdi> {{ ' '
-        }}<button type="button" class="text-link" @click="edit">{{ text.edit }}</button>
+        {{ text.as }} <bdi>{{ submitted!.name }}</bdi> <bdi v-if="submitted!.id">({{ submitted!.id }})</bdi>
       </p>
+      <button v-if="submitted" type="button" class="text-link" @click="toggleEditing">
+        {{ isEditing ? text.cancel : text.edit }}
+      </button>
       <p role="status">
         <template v-if="receipt">
           {{ text.receipt(receipt.version, new Date(receipt.submittedAt)) }}
@@ -88,9 +96,10 @@ async function submit(): Promise<void> {
     </p>
     <p v-if="problem" class="trouble" role="alert">
       {{ text.failed(problem) }}
-      <button v-if="!work.isUntouched" type="button" class="text-link" @click="downloadLab(lab, work)">
-        {{ text.download }}
-      </button>
+      <template v-if="!work.isUntouched">
+        {{ text.retry }}
+        <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ text.download }}</button>
+      </template>
     </p>
     <p class="soft">{{ isEditing ? text.otherName : `${text.bestCounts} ${storageNotice}` }}</p>
   </form>

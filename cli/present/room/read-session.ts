@@ -118,7 +118,7 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
           : 'This was a rehearsal: all participants were simulated.'),
       simulated > 0 && `Excluded ${formatCount(simulated, 'simulated participants')} from a rehearsal.`,
       existsSync(submissionsFileOf(file)) &&
-        'Participants submitted labs. Their scores aren’t on this page, but “npx peerlab session report” prints them.',
+        'Participants submitted labs. “npx peerlab session report” saves their scores in a separate file.',
       store.skippedLines.length > 0 &&
         `Skipped ${formatCount(store.skippedLines.length, 'corrupt lines')} in the saved session.`,
     ].filter((note) => note !== false),

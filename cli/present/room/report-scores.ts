@@ -43,14 +43,23 @@ export async function reportScores(context: Context, file: string, log: Submissi
   writeAtomically(`${base}-scores.csv`, scoresAsCsv(rows, labs), { mode: 0o600 })
 
   for (const line of ['', ...columns(toTable(rows, labs)), '', ...rows.flatMap(describeProblems)]) out.line(line)
+  for (const sharing of Map.groupBy(participants, ({ computer }) => computer).values())
+    if (sharing.length > 1)
+      out.line(`These came from one computer, and may be one person: ${sharing.map(participantId).join(', ')}`)
   const path = (suffix: string): string => formatArgument(relative('.', `${base}-${suffix}`))
   if (rows.some(({ total }) => total === undefined))
     out.line('Those scores are empty in the CSV file. The command below tries again.')
   out.line(`Each score is the participant's best on the public tests. The table is also in ${path('scores.csv')}`)
   out.line('For reports and a similarity check, run this. To include hidden tests, add --key <file>.')
-  const inputs = `${path('submissions.zip')} --roster ${path('roster.csv')} --labs ${formatArgument(labs.join())}`
-  // Without --anyway, one version that's only commented-out code would withhold its owner's grade.
-  out.line(`  npx peerlab class grade ${inputs} --anyway --out ${path('grades')}`)
+  if (labs.length > 1)
+    out.line("Every lab counts toward everyone's total, so remove any from --labs that you didn't assign.")
+  const command = [
+    `npx peerlab class grade ${path('submissions.zip')} --roster ${path('roster.csv')}`,
+    `--labs ${formatArgument(labs.join())} --time-zone ${new Intl.DateTimeFormat().resolvedOptions().timeZone}`,
+    // Without --anyway, one version that's only commented-out code would withhold its owner's grade.
+    `--anyway --out ${path('grades')}`,
+  ]
+  out.line(`  ${command.join(' ')}`)
 }
 
 /** Grades the code that the server hasn't. We don't save those scores, because the server may still own the file. */
@@ -94,8 +103,8 @@ function toTable(rows: readonly Row[], labs: readonly string[]): string[][] {
   const hasTotal = labs.length > 1
   const lines = rows.map(({ participant, cells, total }) => [
     participantId(participant),
-    safeLine(participant.name),
-    safeLine(participant.id),
+    safeLine(participant.name, 40),
+    safeLine(participant.id, 40),
     ...cells.map(formatCell),
     ...(hasTotal ? [String(total ?? '')] : []),
   ])

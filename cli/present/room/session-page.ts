@@ -19,6 +19,8 @@ const reportStyle = `
 /** Renders a session as a self-contained HTML page, with no scripts or external resources. */
 export function sessionPage(session: SessionRecord): string {
   const { title = 'Workshop', name, logo } = session.branding ?? {}
+  // Nothing links a phone to a lab's computer, so this is a lower bound.
+  const people = Math.max(session.phones, ...session.labs.map(({ passed }) => passed.length))
   const head = html`<!doctype html>
     <html lang="en">
       <head>
@@ -35,7 +37,7 @@ export function sessionPage(session: SessionRecord): string {
     ${session.notes.map((note) => html`<p>${note}</p>`)}
     <div class="figures">
       ${[
-        statTile(session.phones, session.phones === 1 ? 'participant' : 'participants'),
+        statTile(people, people === 1 ? 'participant' : 'participants'),
         statTile(session.votes.length, session.votes.length === 1 ? 'poll' : 'polls'),
         statTile(session.questions.length, session.questions.length === 1 ? 'question' : 'questions'),
         statTile(session.slides.length, session.slides.length === 1 ? 'slide shown' : 'slides shown'),

@@ -139,7 +139,7 @@ test.each([
   server.isUp = isUp
   await page.get('.submit-form').trigger('submit')
   await settle()
-  expect(page.get('.submit-form [role=alert]').text()).toMatch(/^Not submitted\..*Download your code/)
+  expect(page.get('.submit-form [role=alert]').text()).toMatch(/^Not submitted\..*download your code/)
 })
 
 test('says when the code passes more tasks than any submitted version', async () => {

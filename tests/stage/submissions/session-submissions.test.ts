@@ -92,12 +92,13 @@ test('on a shared computer, another name is another participant, but a new ID is
 })
 
 test('the board counts the participants, and no window or slide gets a name or the code', async () => {
-  const { room, submit } = await open({ scoreSubmission })
+  const { room, post, submit } = await open({ scoreSubmission })
+  for (const from of ['one', 'three']) await post({ from, passed: [], isWatching: true })
   const [presenter, audience] = [await room.presenter(), await room.window()]
   for (const [from, code] of Object.entries({ one: '4321', two: '8765' })) await submit(from, code)
   await submit('one', '9876')
   const boards = await presenter.until((all) => all[0]?.submitted === 2, labBoardsEntry)
-  expect(boards).toMatchObject([{ lab, submitted: 2, sentCode: [] }])
+  expect(boards).toMatchObject([{ lab, submitted: 2, unsubmitted: 1, sentCode: [] }])
   const shown = [
     [...presenter.state],
     [...audience.state],

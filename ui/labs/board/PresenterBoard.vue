@@ -100,7 +100,7 @@ function editQuestion(id: string, draft: string | undefined): void {
             <b v-if="state" :data-state="state">{{ part }}</b>
             <span v-else>{{ part }}</span>
           </template>
-          <span v-if="board.submitted > 0">&ensp;{{ text.submitted(board.submitted) }}</span>
+          <span v-if="board.submitted > 0">&ensp;{{ text.submitted(board.submitted, board.unsubmitted) }}</span>
         </p>
         <StuckGroups
           v-if="board.groups.length > 0"

@@ -2,6 +2,7 @@ import type { CodeScore } from '../../../stage/protocol/lab-board.ts'
 
 const people = (count: number): string => (count === 1 ? '1 person' : `${count} people`)
 const are = (count: number): string => (count === 1 ? 'is' : 'are')
+const have = (count: number): string => (count === 1 ? 'has' : 'have')
 
 function describeScore({ tasksPassed, taskCount, isBroken }: CodeScore): string {
   if (isBroken) return `error in task ${tasksPassed + 1}`
@@ -55,7 +56,8 @@ export const strings = {
     stuckPeople: (count: number) => (count === 0 ? 'Nobody is stuck' : `${people(count)} ${are(count)} stuck`),
     of: (count: number) => `Of ${people(count)},`,
     state: (count: number, state: string) => `${count} ${are(count)} ${state}`,
-    submitted: (count: number) => `${count} ${count === 1 ? 'has' : 'have'} submitted.`,
+    submitted: (count: number, others: number) =>
+      `${count} ${have(count)} submitted${others === 0 ? '' : `, and ${others} online ${have(others)}n’t`}.`,
     definition:
       'People appear here once they ask for help, or once a rule has failed for two minutes despite edits, or for five without any.',
     unreachable: 'Couldn’t reach the server. Try again.',

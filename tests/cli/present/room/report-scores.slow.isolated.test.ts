@@ -80,6 +80,7 @@ test('`class grade` gives the scores in the table, which scores what the server 
     '  ada-1        =Ada                 100        -            100',
     '  ada-2        =Ada                 55         -            55',
   ])
+  expect(stdout).toContain('may be one person: 李-明-3, ada-2\n')
   const read = (path: string, column: string) =>
     Object.fromEntries(
       parse(readFileSync(join(cwd, path)), { columns: true, bom: true }).map((row) => [row.id, row[column]]),
