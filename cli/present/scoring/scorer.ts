@@ -56,10 +56,9 @@ export class Scorer {
   }
 
   async #stop(child: ChildProcess): Promise<void> {
-    if (child.connected) {
-      child.disconnect()
-      await once(child, 'exit', { signal: AbortSignal.timeout(exitTimeoutMs) }).catch(() => undefined)
-    }
+    if (child.connected) child.disconnect()
+    const isRunning = child.exitCode === null && child.signalCode === null
+    if (isRunning) await once(child, 'exit', { signal: AbortSignal.timeout(exitTimeoutMs) }).catch(() => undefined)
     killGroup(child)
     this.#processes.delete(child)
   }
