@@ -66,38 +66,43 @@ async function submit(): Promise<void> {
     <div class="row">
       <template v-if="asksForName">
         <label>
-          {{ text.name }}
+          <span>{{ text.name }}</span>
           <input v-model="identity.name" v-bind="field" name="name" autocomplete="name" pattern=".*\S.*" required />
         </label>
-        <label>{{ text.id }}<input v-model="identity.id" v-bind="field" name="id" /></label>
+        <label>
+          <span>{{ text.id }}</span>
+          <input v-model="identity.id" v-bind="field" name="id" />
+        </label>
       </template>
       <button ref="submitButton" type="submit" class="button" :class="{ 'is-main': !receipt || improvement }">
         {{ isSending ? text.sending : receipt ? text.again : text.submit }}
       </button>
-      <p v-if="!asksForName">
-        {{ text.as }} <bdi>{{ submitted!.name }}</bdi> <bdi v-if="submitted!.id">({{ submitted!.id }})</bdi>
+      <p v-if="!asksForName" class="parts">
+        <span>{{ text.as }}</span>
+        <bdi>{{ submitted!.name }}</bdi>
+        <bdi v-if="submitted!.id">{{ `(${submitted!.id})` }}</bdi>
       </p>
       <button v-if="submitted" type="button" class="text-link" @click="toggleEditing">
         {{ isEditing ? text.cancel : text.edit }}
       </button>
-      <p role="status">
+      <p class="parts" role="status">
         <template v-if="receipt">
-          {{ text.receipt(receipt.version, new Date(receipt.submittedAt)) }}
+          <span>{{ text.receipt(receipt.version, new Date(receipt.submittedAt)) }}</span>
           <b v-if="receipt.score">{{ text.score(describeScore(receipt.score)) }}</b>
-          <template v-else>{{ receipt.problem ? text.notScored(receipt.problem) : text.scoring }}</template>
-          {{ better && text.counts(better.version, better.score!.points) }}
+          <span v-else>{{ receipt.problem ? text.notScored(receipt.problem) : text.scoring }}</span>
+          <span v-if="better">{{ text.counts(better.version, better.score!.points) }}</span>
         </template>
       </p>
     </div>
     <!-- If the sandbox rejects code that passes here, only its own failure can say why. -->
-    <p v-if="improvement" role="status">
+    <p v-if="improvement" class="parts" role="status">
       <b class="improvement">{{ improvement }}</b>
-      {{ receipt?.score?.failure && text.failure(receipt.version, receipt.score.failure) }}
+      <span v-if="receipt?.score?.failure">{{ text.failure(receipt.version, receipt.score.failure) }}</span>
     </p>
-    <p v-if="problem" class="trouble" role="alert">
-      {{ text.failed(problem) }}
+    <p v-if="problem" class="trouble parts" role="alert">
+      <span>{{ text.failed(problem) }}</span>
       <template v-if="!work.isUntouched">
-        {{ text.retry }}
+        <span>{{ text.retry }}</span>
         <button type="button" class="text-link" @click="downloadLab(lab, work)">{{ text.download }}</button>
       </template>
     </p>
@@ -114,6 +119,7 @@ async function submit(): Promise<void> {
   overflow-wrap: anywhere;
 }
 .row,
+.parts,
 label {
   display: flex;
   flex-wrap: wrap;
@@ -122,6 +128,9 @@ label {
 }
 .row {
   column-gap: 12px;
+}
+.parts {
+  gap: 0 0.3em;
 }
 p {
   margin: 0;

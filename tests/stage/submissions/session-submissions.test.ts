@@ -94,7 +94,8 @@ test('on a shared computer, another name is another participant, but a new ID is
 test('the board counts the participants, and no window or slide gets a name or the code', async () => {
   const { room, post, submit } = await open({ scoreSubmission })
   for (const from of ['one', 'three']) await post({ from, passed: [], isWatching: true })
-  const [presenter, audience] = [await room.presenter(), await room.window()]
+  const presenter = await room.presenter()
+  const audience = await room.window()
   for (const [from, code] of Object.entries({ one: '4321', two: '8765' })) await submit(from, code)
   await submit('one', '9876')
   const boards = await presenter.until((all) => all[0]?.submitted === 2, labBoardsEntry)
@@ -201,7 +202,7 @@ test('a restart keeps the receipts and scores, skips a torn line, and scores the
 
 test("a grader's failure gives no score, and its message stays with the presenter", async () => {
   silenceErrors()
-  const { submit, status } = await open({ scoreSubmission: () => Promise.reject(new Error('/home/me is gone')) })
+  const { submit, status } = await open({ scoreSubmission: () => Promise.reject(new Error('a private path is gone')) })
   await submit('one', '10')
   expect((await status('one')).receipts).toEqual([
     { version: 1, submittedAt: timeAt(0), problem: "The presenter's grader failed." },

@@ -39,8 +39,8 @@ function vote(store: Store, number: number): void {
 }
 
 /** Runs `talk` in place of the server. Resolves to the command's error, if any. */
-async function present(talk: (open: (isNew: boolean) => Store) => void, port?: number, share = true) {
-  vi.mocked(withStageServer).mockImplementation(async (_, { store }: ServeOptions) => talk(store!))
+async function present(talk: (open: (isNew: boolean) => Store) => unknown, port?: number, share = true) {
+  vi.mocked(withStageServer).mockImplementation(async (_, { store }: ServeOptions) => void (await talk(store!)))
   const request = { module: 'gossip', port: String(port ?? (await unusedPort())), open: false, share }
   return await presentSlides(terminal(), request).catch((error: Error) => error)
 }

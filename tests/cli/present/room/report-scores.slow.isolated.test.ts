@@ -66,7 +66,7 @@ test('`class grade` gives the scores in the table, which scores what the server 
   await post('b', '=Ada', '03-gossip', { 'gossip.ts': echoing })
   const onCall = readdirSync(join(workspaceRoot, 'labs', '16g-on-call')).filter((name) => /^[^.]+\.ts$/.test(name))
   await post(
-    'c',
+    'b',
     '../李 明',
     '16g-on-call',
     Object.fromEntries(onCall.map((name) => [name, solutionOf(`16g-on-call/${name}`)])),
