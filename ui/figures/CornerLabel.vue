@@ -42,12 +42,13 @@ const placement = computed(() => {
   const near = points.filter((point) => distanceTo(point) < Math.hypot(box.width, box.height) / 2)
   near.sort((a, b) => distanceTo(a) - distanceTo(b))
   const target = near.find((point) => isClear(start, point))
-  // If every straight line is blocked, we go along the edge of the figure.
-  const detour = near[0] ? [{ x: at.x, y: start.y }, { x: at.x, y: near[0].y }, near[0]] : []
+  // If every straight line is blocked, we go along the edge of the figure, but not back through the label.
+  const beyond = near.find(({ y }) => y > start.y === isTop)
+  const path = target ? [start, target] : beyond && [{ x: at.x, y: start.y }, { x: at.x, y: beyond.y }, beyond]
   return {
     at,
     anchor: isLeft ? 'start' : 'end',
-    leader: near.length > 0 ? polyline(target ? [start, target] : detour) : '',
+    leader: path ? polyline(path) : '',
   }
 })
 </script>

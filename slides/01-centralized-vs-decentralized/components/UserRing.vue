@@ -30,8 +30,7 @@ const isHub = (node: number): boolean => node < layout.hubs || node === layout.c
 const hasOneHub = computed(() => layout.hubs === 1 || layout.center !== undefined)
 /** A line from the corner to a hub would cross the ring, so a hub that's down is labeled in place. */
 const deadHub = computed(() => tones.findLastIndex((tone, node) => tone === 'dead' && isHub(node)))
-const hubRadius = computed(() => Math.min(layout.width, layout.height) / (hasOneHub.value ? 14 : 18 + layout.hubs))
-const radiusOf = (node: number): number => (isHub(node) ? hubRadius.value : layout.radius)
+const hubRadius = computed(() => layout.radiusOf(layout.center ?? 0))
 const linksWhere = (isBroken: boolean): string =>
   layout.links
     .filter((link) => link.some((node) => tones[node] === 'dead') === isBroken)
@@ -57,9 +56,9 @@ const linksWhere = (isBroken: boolean): string =>
       <path
         v-if="toneName(tone) === 'bad'"
         class="attack"
-        :d="failureMark(layout.x[node]!, layout.y[node]!, radiusOf(node))"
+        :d="failureMark(layout.x[node]!, layout.y[node]!, layout.radiusOf(node))"
       />
-      <FigureNode v-else v-bind="pointOf(node)" :tone="tone" :r="radiusOf(node)" />
+      <FigureNode v-else v-bind="pointOf(node)" :tone="tone" :r="layout.radiusOf(node)" />
     </g>
     <text
       v-if="labels.dead && deadHub >= 0"

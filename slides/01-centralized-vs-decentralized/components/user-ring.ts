@@ -15,7 +15,7 @@ export interface RingNetwork {
   readonly seats?: ReadonlyMap<number, number>
 }
 
-export type UserRingLayout = RingNetwork & Places
+export type UserRingLayout = RingNetwork & Required<Places>
 
 /** Users of the same hub sit next to each other, so that their links don't cross. */
 export function layOutUsers(network: RingNetwork, width: number, height: number): UserRingLayout {
@@ -46,5 +46,7 @@ export function layOutUsers(network: RingNetwork, width: number, height: number)
     place(hub, (seated + count / 2) / users.length, hubs === 1 ? 0 : 0.5)
     seated += count
   }
-  return { ...network, width, height, x, y, radius }
+  const hubRadius = Math.min(width, height) / (hubs === 1 || center !== undefined ? 14 : 18 + hubs)
+  const radiusOf = (node: number): number => (node < hubs || node === center ? hubRadius : radius)
+  return { ...network, width, height, x, y, radius, radiusOf }
 }

@@ -42,6 +42,13 @@ const places = computed(() => {
   }
 })
 
+/** An island at the side has room for a second line, but not for a longer one. */
+function linesOf(island: number): string[] {
+  const name = names[island]!
+  if (island !== regions.value[sender.value]) return [name]
+  return island % (names.length / 2) === 0 ? [`sender in ${name}`] : ['sender in', name]
+}
+
 /** Returns the distinct pairs of islands that these pairs of nodes connect. */
 function crossings(pairs: readonly (readonly number[])[]): Point[][] {
   const between = pairs.map((pair) => pair.map((node) => regions.value[node]!)).filter(([from, to]) => from !== to)
@@ -70,8 +77,15 @@ const links = computed(() => {
         <path class="axis" :d="links" />
         <g v-for="({ x, y, labelOffset }, i) of islands" :key="i">
           <circle class="island" :cx="x" :cy="y" :r="islandRadius" />
-          <text :class="{ 'bold-text fill-special': i === regions[sender] }" :x="x" :y="y + labelOffset" dy="0.3em">
-            {{ i === regions[sender] ? `sender in ${names[i]!}` : names[i] }}
+          <text
+            v-for="(line, row) of linesOf(i)"
+            :key="row"
+            :class="{ 'bold-text fill-special': i === regions[sender] }"
+            :x="x"
+            :y="y + labelOffset"
+            :dy="`${0.3 + row - (labelOffset < 0 ? linesOf(i).length - 1 : 0)}em`"
+          >
+            {{ line }}
           </text>
         </g>
         <FigureNode

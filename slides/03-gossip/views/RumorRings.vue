@@ -130,7 +130,7 @@ const picture = computed(() => {
             <tspan :x="0.6 * box.width" dy="1.2em">so the rumor ends</tspan>
           </text>
         </g>
-        <g v-if="firstCopy">
+        <g v-if="firstCopy" class="view-finding">
           <path class="leader" :d="`M0 ${sendLineY}H120L${firstCopy.x} ${firstCopy.y}`" />
           <text class="bold-text halo-text fill-good" x="10" :y="sendLineY" dy="28">first copy</text>
           <text

@@ -10,6 +10,12 @@ test.each([
   ['goes to the nearest mark', [far, near], [], [48, 36, 48, 140]],
   ['skips a mark behind an obstacle', [far, near], [blocker], [48, 36, 250, 36]],
   ['follows the edge if every mark is blocked', [near], [blocker], [8, 36, 8, 140, 48, 140]],
+  [
+    'never goes back through the label',
+    [{ x: 90, y: 20 }, near],
+    [blocker, { x: 70, y: 28 }],
+    [8, 36, 8, 140, 48, 140],
+  ],
 ])('the line %s', (_, points, obstacles, expected) => {
   const box = { width: 600, height: 400 }
   const label = mount(CornerLabel, {

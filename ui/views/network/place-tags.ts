@@ -1,7 +1,7 @@
 import { footer, type Places } from './places.ts'
 
 /** A rectangle in CSS pixels. */
-interface Box {
+export interface Box {
   readonly left: number
   readonly top: number
   readonly width: number
@@ -31,20 +31,30 @@ const sides = [
   [-1, -1],
 ] as const
 
-/** Puts each name tag on the side of its node where it hides the least of the nodes and of the other tags. */
-export function placeTags(names: ReadonlyMap<number, string>, places: Places): readonly Tag[] {
+/** Hiding a pixel of text, or losing it at the edge, costs as much as hiding this many pixels of nodes. */
+const textWeight = 10
+
+/**
+ * Puts each name tag on the side of its node where it hides the least of the picture's labels, the nodes, and the other
+ * tags.
+ */
+export function placeTags(
+  names: ReadonlyMap<number, string>,
+  places: Places,
+  labels: readonly Box[] = [],
+): readonly Tag[] {
   if (names.size === 0) return []
-  const { x, y, radius } = places
+  const { x, y, radius, radiusOf = () => radius } = places
   const view = { left: 0, top: 0, width: places.width, height: places.height - footer - 8 }
-  const obstacles = Array.from(x, (_, node) => boxAround(x[node]!, y[node]!, 2 * radius, 2 * radius))
+  const obstacles = Array.from(x, (_, node) => boxAround(x[node]!, y[node]!, 2 * radiusOf(node), 2 * radiusOf(node)))
   return Array.from(names, ([node, text]) => {
     const width = widthOf(text)
-    const dx = radius + 2 + width / 2
-    const dy = radius + 2 + tagHeight / 2
+    const dx = radiusOf(node) + 2 + width / 2
+    const dy = radiusOf(node) + 2 + tagHeight / 2
     const candidates = sides.map(([right, down]) => {
       const box = boxAround(x[node]! + right * dx, y[node]! + down * dy, width, tagHeight)
       const clipped = width * tagHeight - overlap(box, view)
-      return { box, cost: Math.round(obstacles.reduce((sum, obstacle) => sum + overlap(box, obstacle), clipped)) }
+      return { box, cost: Math.round(textWeight * (clipped + hidden(box, labels)) + hidden(box, obstacles)) }
     })
     const { box } = candidates.reduce((best, each) => (each.cost < best.cost ? each : best))
     obstacles.push(box)
@@ -63,6 +73,8 @@ const boxAround = (x: number, y: number, width: number, height: number): Box => 
   width,
   height,
 })
+
+const hidden = (tag: Box, boxes: readonly Box[]): number => boxes.reduce((sum, box) => sum + overlap(tag, box), 0)
 
 /** Returns the area that two boxes share. */
 function overlap(a: Box, b: Box): number {

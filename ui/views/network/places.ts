@@ -23,6 +23,8 @@ export interface Places {
   readonly y: Float32Array
   /** The node radius, which grows with the available space. */
   readonly radius: number
+  /** Set this if some nodes are drawn larger, so that their tags keep clear of them. */
+  readonly radiusOf?: (node: number) => number
 }
 
 export function placesIn({ size, positions }: RecordingData, width: number, height: number): Places {
