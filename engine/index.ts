@@ -152,6 +152,7 @@ export {
   type ScenarioDefinition,
   type State,
   type Tone,
+  type WhatIf,
   type World,
 } from './framework/define-scenario.ts'
 export type { Context, LabProtocol, NetworkOptions, SimulateOptions } from './framework/simulate.ts'

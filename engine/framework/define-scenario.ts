@@ -1,5 +1,6 @@
 import type { Data } from '../core/data.ts'
 import type { Simulation } from '../core/simulation.ts'
+import type { Millis } from '../core/time.ts'
 import type { Parameters, ValuesOf } from './parameters.ts'
 import { nodeActions } from './node-actions.ts'
 import { simulate, type Context, type SimulateOptions } from './simulate.ts'
@@ -79,6 +80,16 @@ export interface ActionInput {
   readonly with: { readonly [name: string]: Data }
 }
 
+/** How a slide fits a user's action into a run, so that the picture shows that action and not the scenario's script. */
+export interface WhatIf<Values> {
+  /** When the action takes place, in ms. Default: when the user requested it. */
+  readonly time?: Millis
+  /** Parameter values that cancel scheduled events, such as the scenario's own publication. */
+  readonly set?: Partial<Values>
+  /** True if the action replaces the run's other actions of the same name. */
+  readonly isExclusive?: boolean
+}
+
 /** One series of a chart, where x is simulated time in milliseconds. */
 export interface Curve {
   readonly label: string
@@ -148,6 +159,12 @@ export interface Scenario<P extends Parameters = Parameters> {
   /** The number of nodes, which bounds the node indexes in actions. Default: the `size` parameter. */
   nodeCount?(parameters: ValuesOf<P>): number
   readonly actions: { readonly [name: string]: Action }
+  /**
+   * Define this if the scenario schedules events that would hide a user's action on a slide.
+   *
+   * @param time when the user requested the action, in ms
+   */
+  whatIf?(action: string, time: Millis, parameters: ValuesOf<P>): WhatIf<ValuesOf<P>> | undefined
   readonly states: readonly State[]
   readonly measures: readonly Measure[]
   /**

@@ -14,7 +14,8 @@ export const values: BeatValues = {
  * searches, so at first it would still report the network as it was before the failure.
  */
 export function settledSuccess(run: BeatRun): number {
-  const isSettling = run.time >= Number(run.parameter('killAt')) && run.time < run.recording.data.end
+  const changedAt = run.spec.actions?.at(-1)?.time ?? Number(run.parameter('killAt'))
+  const isSettling = run.time >= changedAt && run.time < run.recording.data.end
   return isSettling ? NaN : run.metric('found')
 }
 

@@ -91,6 +91,7 @@ const beatList = resolveBeats(initial, beatProblem === undefined ? (storyboard.v
 const player = usePlayer(beatList[0]?.spec ?? initial, isActive, undefined, {
   prefetch: beatList.map(({ spec }) => spec),
   sharesRuns: isPrinted,
+  fitsActions: (): boolean => cast?.showsTags.value === true,
 })
 const labBeats = !props.standalone && beatList[0]?.spec.lab !== undefined ? useLabBeats(player) : undefined
 const story =

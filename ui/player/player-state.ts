@@ -35,9 +35,14 @@ export function branchAt(
   action: string,
   values: { readonly [name: string]: unknown },
 ): RunSpec {
-  const earlier = (spec.actions ?? []).filter(({ time }) => time <= playhead)
-  // The engine uses whole microseconds. Round up so that the action can't land before an event that has already played.
-  const time = Math.ceil(playhead * 1000) / 1000
+  const time = actionTime(playhead)
+  const earlier = (spec.actions ?? []).filter((each) => each.time <= time)
   const input = { action, with: values as NonNullable<RunSpec['actions']>[number]['input']['with'] }
   return { ...spec, actions: [...earlier, { time, input }] }
 }
+
+/**
+ * Rounds up to the engine's whole microseconds, so that an action can't land before an event that has already played.
+ * That includes the first frame, which shows each node's role.
+ */
+export const actionTime = (playhead: number): number => Math.max(1, Math.ceil(playhead * 1000)) / 1000

@@ -11,6 +11,7 @@ import { RunClient, sharedRun, Superseded } from './run-client.ts'
 import { sandboxes } from './run-place.ts'
 import { strings } from './strings.ts'
 import { useClock } from './use-clock.ts'
+import { withoutUserActions, withUserAction } from './user-actions.ts'
 
 /** Dragging a slider produces many specs, so we wait for the slider to stop moving and run only the last spec. */
 const debounceMs = 60
@@ -27,12 +28,18 @@ export type Player = ReturnType<typeof usePlayer>
  * @param stopsAtFailure whether to show the run up to an exception in lab code, instead of reporting a problem
  * @param prefetch the runs to compute in the background and keep
  * @param sharesRuns whether to reuse other players' runs, because a PDF has a copy of the demo on each of its pages
+ * @param fitsActions whether a user's action may also change the run's parameters, as {@link withUserAction} does
  */
 export function usePlayer(
   initial: RunSpec,
   isActive: Ref<boolean>,
   clock = useClock(isActive),
-  { stopsAtFailure = false, prefetch = [] as readonly RunSpec[], sharesRuns = false } = {},
+  {
+    stopsAtFailure = false,
+    prefetch = [] as readonly RunSpec[],
+    sharesRuns = false,
+    fitsActions = (): boolean => false,
+  } = {},
 ) {
   const client = new RunClient()
   const cache = new RunCache(prefetch)
@@ -54,8 +61,11 @@ export function usePlayer(
   const recordedSpec = shallowRef<RunSpec>()
   let timer: ReturnType<typeof setTimeout> | undefined
   let attempts = 0
-  /** The scripted actions that every run starts with. */
-  let script = initial.actions
+  /** The run that the slide defines at this point. */
+  let script = initial
+  /** Without `fitsActions`, every parameter's value is the user's own choice. */
+  const withoutActions = (run: RunSpec): RunSpec =>
+    withoutUserActions(fitsActions() ? script : { ...script, parameters: run.parameters ?? {} }, run)
   const leaveClock = clock.join({
     end: computed(() => recording.value?.data.end ?? 0),
     firstMove: computed(() => recording.value?.firstMove ?? 0),
@@ -136,19 +146,14 @@ export function usePlayer(
 
   function setParameter(name: string, value: unknown): void {
     // Drop the user's actions, because they were timed for a run with different parameters.
-    const { actions: _, ...rest } = spec.value
+    const run = withoutActions(spec.value)
     clock.seek(0)
-    show({
-      ...rest,
-      parameters: { ...spec.value.parameters, [name]: value },
-      ...(script === undefined ? {} : { actions: script }),
-    })
+    show({ ...run, parameters: { ...run.parameters, [name]: value } })
   }
 
   /** Returns to the run that the slide defines. With `keepsParameters`, it only drops the user's actions. */
   function reset({ keepsParameters = false } = {}): void {
-    const { actions: _, ...rest } = spec.value
-    const next = keepsParameters ? { ...rest, ...(script === undefined ? {} : { actions: script }) } : initial
+    const next = keepsParameters ? withoutActions(spec.value) : initial
     if (next !== spec.value) show(next, 0)
   }
 
@@ -159,7 +164,13 @@ export function usePlayer(
 
   /** Performs an action at the playhead. This branches the run and discards any later actions. */
   function perform(action: string, values: { readonly [name: string]: unknown }): void {
-    show(branchAt(spec.value, playhead.value, action, values), 0)
+    if (fitsActions()) {
+      const branch = withUserAction(script, spec.value, playhead.value, action, values)
+      clock.seek(branch.time)
+      show(branch.spec, 0)
+    } else {
+      show(branchAt(spec.value, playhead.value, action, values), 0)
+    }
     isPlaying.value = true
   }
 
@@ -251,6 +262,8 @@ export function usePlayer(
     spec,
     lab,
     recording,
+    /** A beat's recording without the users' actions. A view takes its layout from it, so that no action moves a node. */
+    original: computed(() => (recordedSpec.value && cache.get(withoutActions(recordedSpec.value))) ?? recording.value),
     /** True if the recording matches the spec. It's false while a new run is being computed, or if that run failed. */
     isCurrent: computed(() => recordedSpec.value === spec.value),
     problem,
@@ -263,9 +276,9 @@ export function usePlayer(
     setParameter,
     setSeed,
     reset,
-    /** Replaces the scripted actions for future runs. Call this when switching to a different scenario. */
-    setScript: (actions: RunSpec['actions']) => {
-      script = actions
+    /** Call this when the slide moves on to another of its runs. */
+    setScript: (run: RunSpec) => {
+      script = run
     },
     perform,
     step,

@@ -54,6 +54,7 @@ export const chord = defineScenario({
     },
     ...nodeActions,
   },
+  whatIf: (action) => (action === 'lookup' ? { set: { lookups: 0 }, isExclusive: true } : undefined),
   states: [
     { id: 'idle', label: 'not queried', tone: 'idle' },
     { id: 'asker', label: 'requester', tone: 'special' },

@@ -33,13 +33,13 @@ const allLinks = computed(() => {
   return Array.from({ length: ends.length / 2 }, (_, i): Link => [ends[2 * i]!, ends[2 * i + 1]!])
 })
 const nodesEver = (tone: Tone): number[] => {
-  const changes = data.value?.changes
+  const changes = player.original.value?.data.changes
   return [...(changes?.node.filter((_, i) => toneOf(changes.state[i]!) === tone) ?? [])]
 }
 const hubs = computed(() => 1 + Math.max(-1, ...nodesEver('special')))
 const arrangement = computed(() => {
   if (!showsUserLinks || !data.value || hubs.value > 0) return undefined
-  const counts = countReceived(data.value, valueOf(player, 'killAt') as number)
+  const counts = countReceived(player.original.value!.data, valueOf(player, 'killAt') as number)
   return arrangeAround(counts.indexOf(Math.max(...counts)), allLinks.value, new Set(nodesEver('dead')))
 })
 const layout = computed(() => {
@@ -69,14 +69,18 @@ const tones = computed(() => {
 })
 
 const pointOf = (node: number) => ({ x: layout.value.x[node]!, y: layout.value.y[node]! })
+/** A user may have crashed a node on the search's path. */
+const intact = computed(() =>
+  arrangement.value?.search.flat().every((node) => tones.value[node] !== 'dead') ? arrangement.value : undefined,
+)
 const searchArrows = computed(() =>
-  (arrangement.value?.search ?? []).map((link) => {
+  (intact.value?.search ?? []).map((link) => {
     const [from, to] = link.map(pointOf)
     return { x1: from!.x, y1: from!.y, x2: to!.x, y2: to!.y, gap: layout.value.radius + 2 }
   }),
 )
 const searchLabel = computed(() => {
-  const link = arrangement.value?.labeledLink
+  const link = intact.value?.labeledLink
   return link && between(pointOf(link[0]), pointOf(link[1]), 0.7)
 })
 

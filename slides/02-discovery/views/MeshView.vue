@@ -22,7 +22,7 @@ const keyOf = ({ from, to }: Connection): string => `${Math.min(from, to)}-${Mat
 
 /** We lay out the links at the end of the run, so that no node moves while it plays. */
 const positions = computed(() => {
-  const recording = player.recording.value
+  const recording = player.original.value
   if (!recording) return []
   const first = bootnodeCount.value
   const edges = connectionsAt(recording, recording.data.end)
@@ -74,6 +74,7 @@ function layout(width: number, height: number) {
     width,
     height,
     radius,
+    radiusOf: (node: number) => (node < bootnodeCount.value ? 1.5 : 1) * radius,
     x: Float32Array.from(points, ({ x }) => x),
     y: Float32Array.from(points, ({ y }) => y),
   }

@@ -165,7 +165,7 @@ test('switching scenarios clears the recording immediately, and setScript replac
   player.show({ scenario: 'gossip', seed: 1 })
   expect(player.recording.value).toBeUndefined()
   expect(player.scenario.value.id).toBe('gossip')
-  player.setScript(undefined)
+  player.setScript({ scenario: 'gossip', seed: 1 })
   player.perform('crash', { node: 1 })
   player.setParameter('size', 9)
   expect(player.spec.value).toStrictEqual({ scenario: 'gossip', seed: 1, parameters: { size: 9 } })

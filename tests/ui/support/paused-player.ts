@@ -11,6 +11,7 @@ export function pausedPlayer(initial: RunSpec, recorded?: Recording, timeMs = 0)
   return {
     spec,
     recording,
+    original: recording,
     playhead,
     readout: playhead,
     scenario: computed(() => findScenario(spec.value.scenario)),

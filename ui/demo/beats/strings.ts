@@ -6,8 +6,7 @@ export const strings = {
   seed: (seed: number) => `seed: ${seed}`,
   node: (node: number, tag?: string) => (tag === undefined ? `node ${node}` : `node ${node} (${isolate(tag)})`),
   nodes: (nodes: number) => `${nodes} nodes`,
-  crashed: (nodes: string) => `${nodes} crashed`,
-  restarted: (nodes: string) => `${nodes} restarted`,
+  actions: { crash: 'crashed', restart: 'restarted', inject: 'sent forged messages' } as Record<string, string>,
   play: (beat: number, beats: number) => `Play beat ${beat} of ${beats}`,
   /** How a deck's caption refers to the file on disk. */
   yourCode: 'Your code',

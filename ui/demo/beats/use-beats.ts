@@ -2,6 +2,7 @@ import { computed, ref, watch, watchSyncEffect } from 'vue'
 import { runKey, type ResolvedBeat } from '../../../recording/beats.ts'
 import { BeatRun } from '../../player/beat-runs.ts'
 import type { Player } from '../../player/use-player.ts'
+import { userActions } from '../../player/user-actions.ts'
 import type { Step } from '../../room/clicker.ts'
 import type { LabBeats } from '../presented/use-lab-beats.ts'
 import { differsFrom } from '../what-if.ts'
@@ -78,10 +79,11 @@ export function useBeats(beats: readonly ResolvedBeat[], player: Player, touch: 
 
   watchSyncEffect(() => {
     const { spec, from, until, seconds } = current.value
-    player.setScript(spec.actions)
-    // An action by the presenter or the audience may take effect after the beat's end, so that run plays in full.
-    const hasOwnActions = JSON.stringify(player.spec.value.actions ?? []) !== JSON.stringify(spec.actions ?? [])
-    player.segment.value = hasOwnActions || seconds === 0 ? undefined : { from, until, seconds }
+    player.setScript(spec)
+    // An action by the presenter or the audience may take effect after the beat's end, so that run plays to its own end.
+    const latest = userActions(spec, player.spec.value).at(-1)
+    const played = latest === undefined ? { from, until } : { from: latest.time, until: Infinity }
+    player.segment.value = seconds === 0 ? undefined : { ...played, seconds }
   })
 
   function cue(how: Cue): void {

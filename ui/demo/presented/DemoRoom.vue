@@ -41,7 +41,7 @@ const phones = computed(() =>
         <button type="button" class="theme-button" @click="player.perform('heal', {})">{{ strings.room.heal }}</button>
       </template>
     </div>
-    <label>
+    <label v-if="cast.canForge.value">
       {{ strings.room.attacker }}
       <select v-model="cast.attacker.value">
         <option :value="undefined">{{ strings.room.nobody }}</option>

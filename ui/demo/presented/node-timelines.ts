@@ -3,7 +3,6 @@ import { toneName } from '../../../recording/tones.ts'
 import type { NodeEvent } from '../../../stage/protocol/messages.ts'
 import type { Recording } from '../../../recording/recording.ts'
 
-/** If a node changes state very often, we keep only its earliest changes. */
 const maxEvents = 60
 const maxReceivers = 6
 
@@ -12,11 +11,16 @@ interface Draft extends NodeEvent {
   to: number[]
 }
 
-/** Builds a timeline of state changes for each of the given nodes, to display on participants' phones. */
+/**
+ * Builds a timeline of state changes for each of the given nodes, to display on participants' phones.
+ *
+ * @param latestActionMs if a node changes state very often, we keep only the changes from about this time on
+ */
 export function buildNodeTimelines(
   { data }: Recording,
   { states }: Scenario,
   nodes: Iterable<number>,
+  latestActionMs = 0,
 ): { readonly [node: number]: readonly NodeEvent[] } {
   const createEvent = (time: number, state: number): Draft => {
     const { label, tone } = states[state]!
@@ -26,7 +30,11 @@ export function buildNodeTimelines(
   const { changes, packets } = data
   for (const [i, node] of changes.node.entries()) {
     const events = timelines.get(node)
-    if (events === undefined || events.length >= maxEvents) continue
+    if (events === undefined) continue
+    if (events.length >= maxEvents) {
+      if (events[1]!.time > latestActionMs) continue
+      events.shift()
+    }
     const next = createEvent(changes.time[i]!, changes.state[i]!)
     // Of several simultaneous changes, keep only the last.
     if (events.at(-1)!.time === next.time) events.pop()

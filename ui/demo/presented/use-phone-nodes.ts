@@ -13,6 +13,7 @@ import {
   type PhoneDemo,
 } from '../../../stage/protocol/messages.ts'
 import { nodeForParticipant } from '../../../stage/protocol/node-for-participant.ts'
+import type { RecordingData } from '../../../recording/recording.ts'
 import type { Player } from '../../player/use-player.ts'
 import { strings } from '../../room/strings.ts'
 import type { NodeTags } from '../../views/network/node-tags-key.ts'
@@ -63,6 +64,8 @@ export function usePhoneNodes(
    * that state.
    */
   let published: PhoneDemo | undefined
+  /** A phone can't act again until we publish, even if its action changed nothing that phones show. */
+  let owesUpdate = false
 
   /** Returns the nodes of the connected phones, optionally limited to one seating row. */
   const nodesIn = (row?: number): number[] =>
@@ -78,7 +81,7 @@ export function usePhoneNodes(
     !player.isPlaying.value || ['crash', 'restart', forgeAction].includes(action)
 
   function publish(): void {
-    const { recording, scenario } = player
+    const { recording, scenario, spec } = player
     const isShown = isActive.value && room.leads.value && seats.value.length > 0
     if (!isShown || recording.value === undefined || !player.isCurrent.value) return
     const { click, doubleClick } = scenario.value.presentation
@@ -86,7 +89,7 @@ export function usePhoneNodes(
       const label = scenario.value.actions[action]?.label
       return label === undefined || !isActionAllowed(action) ? [] : [[action, label] as const]
     })
-    const nodes = buildNodeTimelines(recording.value, scenario.value, nodesIn())
+    const nodes = buildNodeTimelines(recording.value, scenario.value, nodesIn(), spec.value.actions?.at(-1)?.time)
     const changedTimelines = Object.entries(nodes).filter(
       ([node, timeline]) => !matchesSession(nodeTimelineEntry(Number(node)), timeline),
     )
@@ -99,7 +102,8 @@ export function usePhoneNodes(
         attacker: { phone: attacker.value, acts: { [forgeAction]: strings.room.forge } },
       }),
     }
-    if (changedTimelines.length === 0 && matchesSession(phoneDemoEntry, phoneDemo)) return
+    if (!owesUpdate && changedTimelines.length === 0 && matchesSession(phoneDemoEntry, phoneDemo)) return
+    owesUpdate = false
     for (const [node, timeline] of changedTimelines) room.say(nodeTimelineEntry(Number(node)), timeline)
     published = phoneDemo
     room.say(phoneDemoEntry, published)
@@ -129,15 +133,16 @@ export function usePhoneNodes(
       )
         return
       touch()
+      owesUpdate = true
+      // An action that the scenario refused would fail every later run too.
+      if (player.problem.value !== undefined) player.stop()
       for (const { node, action } of requested) if (isActionAllowed(action)) perform(action, node)
     },
   )
 
   function perform(action: string, node: number): void {
     if (action !== forgeAction) return player.perform(action, { node })
-    const { packets } = player.recording.value!.data
-    const neighbors = new Set(Array.from(packets.to).filter((_, i) => packets.from[i] === node))
-    for (const to of [...neighbors].slice(0, maxForgeryTargets))
+    for (const to of forgeryTargets(player.recording.value!.data, node))
       player.perform('inject', { from: node, to, message: { type: 'forged' } })
   }
 
@@ -145,11 +150,20 @@ export function usePhoneNodes(
     seats,
     attacker,
     showsTags,
+    canForge: computed(() => showsTags.value && Object.hasOwn(player.scenario.value.actions, 'inject')),
     tags: computed((): NodeTags => (isOpen.value && showsTags.value ? buildTags(seats.value, size.value) : undefined)),
     crashRow: (row: number): void => {
       for (const node of new Set(nodesIn(row))) player.perform('crash', { node })
     },
   }
+}
+
+/** Prefers the peers that the node has contacted, because a topology's links may be only a part of those. */
+export function forgeryTargets({ packets, links }: RecordingData, node: number): number[] {
+  const contacted = packets.to.filter((_, i) => packets.from[i] === node)
+  // A link's two ends are adjacent.
+  const linked = links.filter((_, i) => links[i ^ 1] === node)
+  return [...new Set([...contacted, ...linked])].slice(0, maxForgeryTargets)
 }
 
 const latestActionId = (): number => (room.get(nodeActionsEntry) ?? []).at(-1)?.id ?? 0

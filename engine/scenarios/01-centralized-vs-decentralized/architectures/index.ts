@@ -20,6 +20,7 @@ export const architectures = defineScenario({
     revive: { label: 'restart all crashed nodes', parameters: {} },
     ...nodeActions,
   },
+  whatIf: (_action, time, { killAt }) => (time < killAt ? { set: { kills: 'none' } } : undefined),
   states: [
     { id: 'quiet', label: 'no search yet', tone: 'idle' },
     { id: 'searching', label: 'searching', tone: 'second' },

@@ -17,6 +17,7 @@ export const overlay = defineScenario({
     publish: { label: 'publish from this node', parameters: { node: nodeParameter('sender') } },
     ...nodeActions,
   },
+  whatIf: (action) => (action === 'publish' ? { set: { rumors: 0 }, isExclusive: true } : undefined),
   states: [
     { id: 'unaware', label: 'not reached yet', tone: 'idle' },
     { id: 'direct', label: 'in the sender’s region, reached locally', tone: 'good' },

@@ -24,6 +24,7 @@ export const gossip = defineScenario({
     heal: { label: 'heal the partition', parameters: {} },
     inject: nodeActions.inject,
   },
+  whatIf: (action) => (action === 'publish' ? { set: { rumors: 0 }, isExclusive: true } : undefined),
   states: [
     { id: 'unaware', label: 'not received yet', tone: 'idle' },
     { id: 'informed', label: 'received', tone: 'good' },

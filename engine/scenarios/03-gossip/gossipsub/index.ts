@@ -24,6 +24,11 @@ export const gossipsub = defineScenario({
     'mend-links': { label: 'restore all links', parameters: {} },
     ...faultActions,
   },
+  whatIf(action, _time, { warmUp }) {
+    // There's no mesh at first, and cutting links changes nothing for a message that has already passed.
+    if (action === 'isolate') return { time: warmUp - 1 }
+    return action === 'publish' ? { time: warmUp, set: { messages: 0 }, isExclusive: true } : undefined
+  },
   states: [
     { id: 'unaware', label: 'not received yet', tone: 'idle' },
     { id: 'severed', label: 'cut off from the mesh', tone: 'bad' },

@@ -24,6 +24,8 @@ export const kademlia = defineScenario({
     },
     inject: nodeActions.inject,
   },
+  whatIf: (action, time, { start }) =>
+    action === 'lookup' ? { time: Math.max(time, start), set: { lookups: 0 }, isExclusive: true } : undefined,
   states: [
     { id: 'aside', label: 'not queried', tone: 'idle' },
     { id: 'goal', label: 'among the k closest to the key', tone: 'bad' },

@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../framework/define-scenario.ts'
 import { nodeActions, nodeParameter } from '../../../framework/node-actions.ts'
 import { parameters } from './parameters.ts'
-import { searchWorld } from './world.ts'
+import { searchWorld, warmUpMs } from './world.ts'
 
 /**
  * Runs the same queries over different search architectures. `index` models Napster, `flooding` models Gnutella,
@@ -20,6 +20,10 @@ export const search = defineScenario({
     'search-rare': { label: 'search for the rarest item', parameters: { node: nodeParameter('node') } },
     ...nodeActions,
   },
+  whatIf: (action, time, values) =>
+    action === 'search'
+      ? { time: Math.max(time, warmUpMs(values)), set: { searches: 0 }, isExclusive: true }
+      : undefined,
   states: [
     { id: 'quiet', label: 'not queried', tone: 'idle' },
     { id: 'holder', label: 'has the item', tone: 'good' },

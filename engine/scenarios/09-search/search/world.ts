@@ -182,7 +182,7 @@ interface SearchResult {
 }
 
 /** Returns the start time of the first search, which leaves time to populate the indexes or the DHT. */
-function warmUpMs({ way, latency }: Values): Millis {
+export function warmUpMs({ way, latency }: Values): Millis {
   return way === 'dht' || way === 'servers-and-dht' ? 20 * latency : 4 * latency
 }
 

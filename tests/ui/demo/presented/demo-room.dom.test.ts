@@ -11,7 +11,7 @@ function open() {
     { name: '', row: 2, isHere: true },
     { name: 'Ada', row: 5, isHere: true },
   ])
-  const cast = { seats, attacker: ref<number>(), crashRow: vi.fn<(row: number) => void>() }
+  const cast = { seats, canForge: ref(true), attacker: ref<number>(), crashRow: vi.fn<(row: number) => void>() }
   return { cast, page: mount(DemoRoom, { props: { cast, player: { scenario: ref({ actions: {} }) } } }) }
 }
 

@@ -35,6 +35,7 @@ function runOf(size: number, changes: readonly Change[] = [], packets: readonly 
   return {
     data: {
       size,
+      links: [0, 7, 1, 4],
       changes: columns(changes, 'time', 'node', 'state'),
       packets: columns(packets, 'from', 'to', 'sent', 'arrival'),
     },
@@ -56,7 +57,8 @@ async function open(seats: readonly Seat[] | null, run: object | null = runOf(10
   const done: unknown[] = []
   const player = {
     ...{ recording: shallowRef(run ?? undefined), scenario: shallowRef<object>(scenario) },
-    ...{ isCurrent: ref(true), isPlaying: ref(false), spec: ref({}) },
+    ...{ isCurrent: ref(true), isPlaying: ref(false), spec: ref({}), problem: ref<string>() },
+    stop: () => done.push('stop'),
     perform: (action: string, values: object) => done.push({ action, ...values }),
   }
   const isActive = ref(true)
@@ -132,6 +134,20 @@ test('performs each requested action once, and ignores requests from before the 
   expect(done).toEqual([])
 })
 
+test('a phone is told of the new run even if its action changed no timeline, so that it can act again', async () => {
+  const { player, requestActions, takeEntryNames } = await open([seat()])
+  await takeEntryNames()
+  await requestActions([forgeAction, 0])
+  player.recording.value = runOf(10)
+  expect(await takeEntryNames()).toEqual([phoneDemoEntry])
+})
+
+test('after an action that the scenario refused, the next one starts from the run on screen', async () => {
+  const { player, requestActions } = await open([seat()])
+  player.problem.value = "Node 0 is the server, so it can't publish."
+  expect(await requestActions(['crash', 1])).toEqual(['touch', 'stop', { action: 'crash', node: 1 }])
+})
+
 test('until the audience is invited, its actions are ignored and its nodes have no labels', async () => {
   const { cast, tell, requestActions } = await open([seat('Ada')])
   await tell(invitedEntry, null)
@@ -158,6 +174,14 @@ test("an attacker sends forged messages to the first five nodes that the attacke
   expect(stories().attacker).toEqual({ phone: 2, acts: { [forgeAction]: strings.room.forge } })
   const forged = [2, 3, 4, 5, 6].map((to) => ({ action: 'inject', from: 7, to, message: { type: 'forged' } }))
   expect(await requestActions([forgeAction, 7])).toEqual(['touch', ...forged])
+})
+
+test('an attacker whose node never sends anything forges messages to its neighbors', async () => {
+  const { requestActions } = await open([seat(), seat()])
+  expect(await requestActions([forgeAction, 7])).toEqual([
+    'touch',
+    { action: 'inject', from: 7, to: 0, message: { type: 'forged' } },
+  ])
 })
 
 test('crashing a seating row crashes the node of each connected phone in that row exactly once', async () => {
@@ -239,4 +263,10 @@ test('a timeline has at most 60 events, and each event has at most 6 recipients'
   )
   expect(timeline).toHaveLength(60)
   expect(timeline[0]!.to).toEqual(many.slice(0, 6))
+})
+
+test('a long timeline starts at the latest action, so that a phone sees its own crash', () => {
+  const changes = Array.from({ length: 200 }, (_, i): Change => [i + 1, 1, i % 2])
+  const timeline = buildNodeTimelines(runOf(20, changes) as never, hello, [1], 100)[1]!
+  expect([timeline[0]!.time, timeline.at(-1)!.time]).toEqual([100, 159])
 })
