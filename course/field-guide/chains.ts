@@ -62,7 +62,7 @@ export const chains: readonly System[] = [
     ],
     run: { scenario: 'ethereum-slot', seed: 6, parameters: { publishAt: 3400 } },
     shows:
-      'A block and its columns race the four-second deadline, and the validators that aren’t ready miss their vote.',
+      'A block and its columns race the Fulu fork’s four-second deadline, and the validators that aren’t ready miss their vote.',
   },
   {
     id: 'hyperledger-fabric',

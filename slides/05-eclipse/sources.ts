@@ -33,7 +33,7 @@ export const sources: Sources = {
   'shi-2026': {
     name: 'Shi et al. 2026',
     group: 'Papers',
-    about: 'eclipse, Ethereum today',
+    about: 'eclipse, Ethereum',
     title: 'Eclipse attacks on Ethereum’s peer-to-peer network, WWW',
     url: 'https://arxiv.org/abs/2601.16560',
   },

@@ -5,8 +5,9 @@ export const claims: readonly Claim[] = [
   {
     claim: 'An Ethereum block has twelve seconds to propagate.',
     verdict: 'wrong',
-    instead: 'Validators vote four seconds into the slot, and by then they must also have executed the block.',
-    sources: ['consensus-validator'],
+    instead:
+      'Under Fulu, votes are due four seconds into the slot, and a validator must have executed the block by then. From Gloas on, they’re due at three, but don’t wait for the transactions.',
+    sources: ['consensus-validator', 'consensus-gloas'],
     slide: 'slot-phases',
     says: 'the block has to arrive in the first four',
     passage: 'the block gets only the first four',

@@ -9,7 +9,17 @@ export const glossary: readonly Term[] = [
   {
     term: 'attestation deadline',
     meaning:
-      'The time, four seconds into an Ethereum slot, at which a validator votes even if it hasn’t received that slot’s block.',
+      'The time in an Ethereum slot at which a validator votes even without that slot’s block: four seconds under Fulu, and three from Gloas on.',
+  },
+  {
+    term: 'Fulu',
+    meaning:
+      'The fork of Ethereum’s consensus protocol that introduced PeerDAS in December 2025. Our simulation of a slot models it.',
+  },
+  {
+    term: 'Gloas',
+    meaning:
+      'The Ethereum fork after Fulu, in which a builder publishes a block’s transactions separately, with a later deadline than the block’s.',
   },
   {
     term: 'PeerDAS',
@@ -19,7 +29,7 @@ export const glossary: readonly Term[] = [
   {
     term: 'MEV-Boost',
     meaning:
-      'Software that lets an Ethereum proposer auction its block to builders, whose bids it receives through relays.',
+      'Software that lets an Ethereum proposer auction its block to builders, whose bids it receives through trusted relays. From Gloas on, builders can also bid in the protocol.',
   },
   {
     term: 'timing game',

@@ -8,7 +8,7 @@ export const production: CourseModule = {
   title: 'Production networks',
   question: 'Every node is up, so why is the block late?',
   simulations: {
-    'ethereum-slot': 'Who misses the four-second attestation deadline?',
+    'ethereum-slot': 'Who misses Fulu’s four-second attestation deadline?',
     'large-messages': 'What does it cost to gossip a large message?',
     'late-blocks': 'Why did blocks start arriving late?',
     'missed-votes': 'Why did the validators start missing their votes?',

@@ -19,10 +19,14 @@ export const review: readonly QuizQuestion[] = [
   {
     question:
       'A validator has the block after three seconds, but its last column arrives after five. What does it vote for?',
-    options: [{ text: 'The new block' }, { text: 'The previous block', right: true }, { text: 'Nothing' }],
+    options: [
+      { text: 'Under Fulu, the new block' },
+      { text: 'Under Fulu, the previous block', right: true },
+      { text: 'Under Fulu, nothing' },
+    ],
     order: [1, 0, 2],
     because:
-      'A block doesn’t count until its sampled columns have arrived, and the validator votes at four seconds regardless.',
+      'Under Fulu, a block doesn’t count without its columns, and the vote is due at four seconds. From Gloas on, only the payload needs them.',
     needs: ['subnets'],
   },
   {
@@ -57,7 +61,7 @@ export const review: readonly QuizQuestion[] = [
       { text: 'It can’t' },
     ],
     because:
-      'Lazy push repairs gaps in the mesh, but it waits for a heartbeat, which is slow next to a four-second deadline.',
+      'Lazy push repairs gaps in the mesh, but it waits for a heartbeat, which is slow next to a deadline of a few seconds.',
   },
   {
     from: 8,

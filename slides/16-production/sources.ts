@@ -16,6 +16,27 @@ export const sources: Sources = {
     title: 'Fulu: data availability sampling core, ethereum/consensus-specs',
     url: 'https://github.com/ethereum/consensus-specs/blob/a08d8a6e2b45f0b8c0d379abc15583427c643689/specs/fulu/das-core.md#custody-sampling',
   },
+  'consensus-gloas': {
+    name: 'Gloas validator.md',
+    group: 'Ethereum',
+    about: 'deadlines',
+    title: 'Gloas: honest validator, ethereum/consensus-specs',
+    url: 'https://github.com/ethereum/consensus-specs/blob/96c24f0bf94be8d38c7e116b8fa94e05d41c4e95/specs/gloas/validator.md#time-parameters',
+  },
+  'consensus-config': {
+    name: 'mainnet.yaml',
+    group: 'Ethereum',
+    about: 'fork dates',
+    title: 'The mainnet configuration, ethereum/consensus-specs',
+    url: 'https://github.com/ethereum/consensus-specs/blob/96c24f0bf94be8d38c7e116b8fa94e05d41c4e95/configs/mainnet.yaml#L55-L60',
+  },
+  'eip-7732': {
+    name: 'EIP-7732',
+    group: 'Ethereum',
+    about: 'payloads, bids',
+    title: 'Enshrined proposer-builder separation',
+    url: 'https://eips.ethereum.org/EIPS/eip-7732',
+  },
   'mev-boost': {
     name: 'MEV-Boost',
     group: 'Ethereum',

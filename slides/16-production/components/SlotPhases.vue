@@ -1,4 +1,4 @@
-<!-- An Ethereum slot on a time axis. Three committees stand in for all 64. -->
+<!-- An Ethereum slot under Fulu, on a time axis. Three committees stand in for all 64. -->
 <script setup lang="ts">
 import { FigureArrow, FigureNode, FigureNodes, SlideFigure } from '@peerlab/ui/components'
 import { grid, spokes } from '@peerlab/ui/figures'
@@ -19,7 +19,7 @@ const committees = [middle - 104, middle, middle + 104].map((y) => ({
 
 <template>
   <SlideFigure
-    label="The block has 4 seconds to reach every validator. Their votes are aggregated at 8 seconds, and go into the next block at 12."
+    label="Under Fulu, the block has 4 seconds to reach every validator. Their votes are aggregated at 8 seconds, and go into the next block at 12."
   >
     <g v-for="{ aggregator, members } of committees" :key="aggregator.y">
       <path class="way" :d="spokes({ x: start + 90, y: middle }, members)" />

@@ -7,16 +7,16 @@ import { slotWorld } from './world.ts'
  * new block and reaches the next proposer in an aggregate. On mainnet, a timely vote for the previous block loses only
  * the head reward.
  *
- * The deadlines, message sizes, and GossipSub parameters are mainnet's, and home bandwidth is the recommendation for
- * attesters in EIP-7870. The numbers of nodes, subnets, and validators are scaled down (see network.ts), so blocks take
- * fewer hops and attestations use far less bandwidth. Discovery runs at the start of the slot instead of well before
- * it, which is why the block can't be published in the first 1.5 seconds. There's no packet loss, and we assume
- * that connections are warm, because mainnet's are long-lived and busy.
+ * The deadlines, message sizes, and GossipSub parameters are mainnet's under Fulu, and home bandwidth is the
+ * recommendation for attesters in EIP-7870. The numbers of nodes, subnets, and validators are scaled down (see
+ * network.ts), so blocks take fewer hops and attestations use far less bandwidth. Discovery runs at the start of the
+ * slot instead of well before it, which is why the block can't be published in the first 1.5 seconds. There's no
+ * packet loss, and we assume that connections are warm, because mainnet's are long-lived and busy.
  */
 export const ethereumSlot = defineScenario({
   id: 'ethereum-slot',
   title: 'An Ethereum slot',
-  summary: 'A block and its blobs race the four-second attestation deadline. Who misses it?',
+  summary: "A block and its blobs race the Fulu fork's four-second attestation deadline. Who misses it?",
   parameters,
   states: [
     { id: 'waiting', label: 'no block yet', tone: 'idle' },
