@@ -114,6 +114,13 @@ export const sources: Sources = {
     title: 'eth/65: transaction announcements and retrievals',
     url: 'https://eips.ethereum.org/EIPS/eip-2464',
   },
+  'geth-broadcast': {
+    name: 'handler.go',
+    group: 'Ethereum',
+    about: '4 KiB',
+    title: 'BroadcastTransactions, in eth/handler.go',
+    url: 'https://github.com/ethereum/go-ethereum/blob/02b73d4ea7181464175e0a6cbecc0a3a2655a562/eth/handler.go#L517',
+  },
   'polkadot-sdk': {
     name: 'polkadot-sdk',
     group: 'Systems',

@@ -4,9 +4,9 @@ import type { Claim } from '../course-module.ts'
 export const claims: readonly Claim[] = [
   {
     claim: 'The CAP theorem lets a system pick two of three: consistency, availability, and partition tolerance.',
-    verdict: 'wrong',
+    verdict: 'only under a condition',
     instead:
-      'Partitions aren’t optional. During a partition, a system must give up consistency or availability. The rest of the time it can have both.',
+      'Any two are achievable, but partitions aren’t optional. During one, a system must give up consistency or availability. Otherwise, it can have both.',
     sources: ['gilbert-2002', 'brewer-2012'],
     slide: 'cap-theorem',
     says: 'You can’t opt out of partitions.',

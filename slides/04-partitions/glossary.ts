@@ -56,7 +56,8 @@ export const glossary: readonly Term[] = [
   },
   {
     term: 'sentry node',
-    meaning: 'A public node that relays traffic for a validator so that the validator’s own address stays private.',
+    meaning:
+      'A public node that relays traffic for a validator so that the validator’s own address stays private, mainly as a defense against denial of service.',
   },
   {
     term: 'eventual consistency',

@@ -39,7 +39,7 @@ export const review: readonly QuizQuestion[] = [
     needs: ['cap-choice'],
     question: 'What does Gilbert and Lynch’s CAP theorem say?',
     options: [
-      { text: 'Choose two of three properties' },
+      { text: 'Even without a partition, a system can’t be consistent and available' },
       { text: 'During a partition, some requests get no response or a wrong one', right: true },
       { text: 'Large systems are never consistent' },
     ],

@@ -67,7 +67,7 @@ export const glossary: readonly Term[] = [
   {
     term: 'AutoTLS',
     meaning:
-      'A service that gets public libp2p nodes a browser-trusted TLS certificate, so that they can accept secure WebSocket connections.',
+      'A service that gets public libp2p nodes a browser-trusted TLS certificate for secure WebSocket connections. By default, it depends on one broker.',
   },
   {
     term: 'WebRTC Direct',

@@ -135,6 +135,13 @@ export const sources: Sources = {
     title: 'Kubo changelog v0.43: what browsers can dial',
     url: 'https://github.com/ipfs/kubo/blob/867cdc5d80d88f390f3ee2882ff50e056ffe3aad/docs/changelogs/v0.43.md?plain=1#L119',
   },
+  'kubo-autotls': {
+    name: 'Kubo config',
+    group: 'Systems',
+    about: 'AutoTLS',
+    title: 'The Kubo config file: AutoTLS',
+    url: 'https://github.com/ipfs/kubo/blob/8d5e17c3c12149831a3936ea711a51f54f3afead/docs/config.md#autotls',
+  },
   bitswap: {
     name: 'Bitswap',
     group: 'Systems',

@@ -118,6 +118,6 @@ export const glossary: readonly Term[] = [
   {
     term: 'fork ID',
     meaning:
-      'A checksum of a chain’s genesis block and past upgrades, which Ethereum nodes use to reject incompatible peers.',
+      'A checksum of a chain’s genesis block and past upgrades, which Ethereum’s execution clients use to reject incompatible peers.',
   },
 ]

@@ -32,8 +32,9 @@ export const review: readonly QuizQuestion[] = [
     needs: ['token-bucket'],
     question:
       'A token bucket holds 100 tokens and refills at 10 per second. How many requests can it admit in 30 seconds?',
-    options: [{ text: '300' }, { text: 'At most 400', right: true }, { text: '3,000' }],
-    because: 'b + r·t = 100 + 10 · 30. A flood gets the burst once, and after that only the refill rate.',
+    options: [{ text: 'Never more than 300' }, { text: 'As many as 400', right: true }, { text: 'As many as 3,000' }],
+    because:
+      'The most is b + r·t = 100 + 10 · 30, if the bucket starts full. An empty one admits only the refill of 300.',
   },
   {
     needs: ['ip-spoofing', 'address-validation'],

@@ -6,7 +6,7 @@ export const claims: readonly Claim[] = [
     claim: 'An Ethereum block has twelve seconds to propagate.',
     verdict: 'wrong',
     instead:
-      'Under Fulu, votes are due four seconds into the slot, and a validator must have executed the block by then. From Gloas on, they’re due at three, but don’t wait for the transactions.',
+      'Under Fulu, a validator has four seconds to receive and execute the block. From Gloas on, it votes by three, without waiting for the transactions.',
     sources: ['consensus-validator', 'consensus-gloas'],
     slide: 'slot-phases',
     says: 'the block has to arrive in the first four',

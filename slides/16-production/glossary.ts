@@ -29,7 +29,7 @@ export const glossary: readonly Term[] = [
   {
     term: 'MEV-Boost',
     meaning:
-      'Software that lets an Ethereum proposer auction its block to builders, whose bids it receives through trusted relays. From Gloas on, builders can also bid in the protocol.',
+      'Software that lets an Ethereum proposer auction its block to builders through trusted relays. From Gloas on, builders can also bid in the protocol.',
   },
   {
     term: 'timing game',

@@ -16,7 +16,7 @@ const systems = [
   {
     name: 'Ethereum',
     verdict: 'Forks, and finality stalls',
-    detail: 'No final block is lost.',
+    detail: 'After weeks, both sides finalize.',
     ...fork,
   },
   {
