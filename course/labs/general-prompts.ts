@@ -11,6 +11,7 @@ export type RulePrompts = Readonly<Record<string, readonly [label: string, quest
 export const generalPrompts: RulePrompts = {
   'code/compile': ['Doesn’t compile', 'What does the first error say, and which line does it name?'],
   'code/checker': ['The checker didn’t start', 'Does it start after a reload, or in another browser?'],
+  'code/help': ['Asked for help, with no failing check', 'What have you tried so far?'],
   'code/timeout': ['Never finishes', 'What has to change for each of your loops to end?'],
   'code/handler-throws': ['A handler throws', 'What did the line that threw assume about its input?'],
   'code/function-throws': ['A function throws', 'Which input did the function not expect?'],

@@ -64,11 +64,10 @@ export function isStuck({ durationMs, isEdited, isStretch }: Setback): boolean {
   return !isStretch && durationMs >= stuckWithoutEditsMs
 }
 
-/** @param hasAsked someone who is waiting for help is stuck on whatever they fail, however briefly */
-export function personState(effort: Effort, nowMs: number, hasAsked = false): PersonState {
+export function personState(effort: Effort, nowMs: number): PersonState {
   if (nowMs > offlineAt(effort)) return 'offline'
   const setback = currentSetback(effort, nowMs)
-  return setback !== undefined && (hasAsked || isStuck(setback)) ? 'stuck' : 'moving'
+  return setback !== undefined && isStuck(setback) ? 'stuck' : 'moving'
 }
 
 /** Applies a check's result, or a heartbeat if the report has no result. */

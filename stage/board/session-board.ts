@@ -1,7 +1,7 @@
 import { contain } from '../../shared/contain.ts'
 import { isRemoved, RejectedRequestError } from '../http/parse-request.ts'
 import { labsIn } from '../labs/workspace.ts'
-import { helpQueueEntry, labBoardsEntry, labTrackEntry, spotlightEntry } from '../protocol/lab-board.ts'
+import { helpQueueEntry, helpRule, labBoardsEntry, labTrackEntry, spotlightEntry } from '../protocol/lab-board.ts'
 import type {
   BoardCommand,
   CodePreview,
@@ -46,10 +46,12 @@ interface Person {
   readonly key: string
   readonly effort: Effort
   readonly state: PersonState
+  /** Someone who is waiting for help is stuck even if their laptop has gone to sleep. */
+  readonly isOffline: boolean
   readonly setback: Setback | undefined
 }
 
-type StuckComputer = Setback & { readonly key: string; readonly isWatching: boolean }
+type StuckComputer = FailingTask & { readonly key: string; readonly durationMs: number; readonly isWatching: boolean }
 
 /** Turns the computers' reports into the presenter's board and the projector's anonymous view of it. */
 export class SessionBoard {
@@ -170,7 +172,7 @@ export class SessionBoard {
 
   #showRule(lab: string, id: string, question: string): void {
     if (this.#projection.reword(lab, id, question)) return
-    const group = groupStuckPeople(this.#people(lab)).get(id)
+    const group = this.#groupStuckPeople(lab, this.#people(lab)).get(id)
     if (group === undefined) throw new RejectedRequestError('Nobody is stuck on this rule anymore.')
     const members = group.map(({ key, task, rule }) => ({ key, task, rule, isFixed: false }))
     this.#projection.show({ kind: 'rule', lab, card: { ...this.#describe(lab, members), question }, members })
@@ -194,8 +196,25 @@ export class SessionBoard {
   #findPerson(lab: string, key: string): Person {
     const nowMs = Date.now()
     const effort = effortTable(this.#store, lab).get(key) ?? newEffort(passedTable(this.#store, lab).get(key) ?? [], 0)
-    const hasAsked = this.#help.requests.get(key)?.lab === lab
-    return { key, effort, state: personState(effort, nowMs, hasAsked), setback: currentSetback(effort, nowMs) }
+    const observed = personState(effort, nowMs)
+    const state = this.#help.requests.get(key)?.lab === lab ? 'stuck' : observed
+    return { key, effort, state, isOffline: observed === 'offline', setback: currentSetback(effort, nowMs) }
+  }
+
+  /** Returns an empty string if the computer passes every task. */
+  #findNextTask(lab: string, key: string): string {
+    const passed = passedTable(this.#store, lab).get(key) ?? []
+    return this.#tasks(lab).find(({ id }) => !passed.includes(id))?.id ?? ''
+  }
+
+  #groupStuckPeople(lab: string, people: readonly Person[]): Map<string, StuckComputer[]> {
+    const stuck = people.filter(({ state }) => state === 'stuck')
+    const computers = stuck.map(({ key, setback, effort: { isWatching } }): StuckComputer => {
+      if (setback !== undefined) return { ...setback, key, isWatching }
+      const durationMs = Date.now() - this.#help.requests.get(key)!.askedAt
+      return { task: this.#findNextTask(lab, key), rule: helpRule, durationMs, key, isWatching }
+    })
+    return Map.groupBy(computers, groupKey)
   }
 
   #schedulePublish(): void {
@@ -236,13 +255,13 @@ export class SessionBoard {
       const stop = stops[findStop(effort.everPassed, names)]!
       stop[state]++
     }
-    const groups = Array.from(groupStuckPeople(people).values(), (group) => ({
+    const groups = Array.from(this.#groupStuckPeople(lab, people).values(), (group) => ({
       ...this.#describe(lab, group),
       people: group.map((computer) => this.#describePerson(computer)).sort((a, b) => a.minutes - b.minutes),
     }))
     groups.sort((a, b) => b.people.length - a.people.length || a.id.localeCompare(b.id))
     const sentCode = this.#inbox.list(lab).map((row) => (isRemoved(this.#room, row.name) ? { ...row, name: '' } : row))
-    const waiting = people.filter(({ key, state }) => state !== 'offline' && !this.#submitters.has(`${lab} ${key}`))
+    const waiting = people.filter(({ key, isOffline }) => !isOffline && !this.#submitters.has(`${lab} ${key}`))
     return { lab, stops, groups, sentCode, submitted: this.#countSubmitted(lab), unsubmitted: waiting.length }
   }
 
@@ -257,15 +276,14 @@ export class SessionBoard {
 
   #buildQueue(): QueuedRequest[] {
     return Array.from(this.#help.requests, ([id, { askedAt, failure, latestError, ...request }]) => {
-      const { state, setback } = this.#findPerson(request.lab, id)
-      const tasks = this.#tasks(request.lab)
+      const { state, isOffline, setback } = this.#findPerson(request.lab, id)
       const passed = passedTable(this.#store, request.lab).get(id) ?? []
-      const task = setback?.task ?? tasks.find((each) => !passed.includes(each.id))?.id
-      const queued = {
+      const task = setback?.task ?? this.#findNextTask(request.lab, id)
+      const queued: QueuedRequest = {
         ...request,
         id,
-        state,
-        task: task === undefined ? '' : describeTasks([task], tasks),
+        state: isOffline ? 'offline' : state,
+        task: describeTasks([task], this.#tasks(request.lab)),
         label: setback === undefined ? '' : this.#describe(request.lab, [setback]).label,
         error: latestError || request.error,
         minutes: Math.floor((Date.now() - askedAt) / minuteMs),
@@ -279,10 +297,4 @@ export class SessionBoard {
       }
     })
   }
-}
-
-function groupStuckPeople(people: readonly Person[]): Map<string, StuckComputer[]> {
-  const stuck = people.filter(({ state }) => state === 'stuck')
-  const computers = stuck.map(({ key, setback, effort }) => ({ ...setback!, key, isWatching: effort.isWatching }))
-  return Map.groupBy(computers, groupKey)
 }

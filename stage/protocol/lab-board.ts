@@ -25,9 +25,12 @@ export const compileRule = 'code/compile'
 export const timeoutRule = 'code/timeout'
 /** Stands in for a rule ID if the participant's browser couldn't compile or check any code. */
 export const checkerRule = 'code/checker'
+/** Stands in for a rule ID if someone asks for help while no check fails. */
+export const helpRule = 'code/help'
 
 /** Whether the code got as far as a run, so that the room can discuss the failure. */
-export const hasRun = (rule: string | undefined): boolean => rule !== compileRule && rule !== checkerRule
+export const hasRun = (rule: string | undefined): boolean =>
+  rule !== compileRule && rule !== checkerRule && rule !== helpRule
 
 /** In characters. */
 export const helpLimits = { name: 24, seat: 40, question: 200, error: 200 } as const
@@ -83,7 +86,7 @@ export interface RuleCard {
   readonly id: string
   readonly hasRule: boolean
   readonly label: string
-  /** Such as `Task 3, once`. */
+  /** Such as `Task 3, once`. Empty if these people have passed every task. */
   readonly tasks: string
   /** What the rule or its task requires. */
   readonly requirement: string

@@ -6,6 +6,7 @@ import { readBoardTasks } from '../../../stage/board/tasks.ts'
 import {
   compileRule,
   helpQueueEntry,
+  helpRule,
   labBoardsEntry,
   labTrackEntry,
   spotlightEntry,
@@ -222,11 +223,32 @@ describe('asking for help', () => {
     expect(groups()).toEqual([])
   })
 
+  test.each([
+    ['has checked nothing', {}, 'Task 1, deliver'],
+    ['hasn’t checked the next task', { passed: ['deliver'], failure: null }, 'Task 2, spread'],
+    ['has passed every task', { passed: readBoardTasks(workspace, lab).map(({ id }) => id), failure: null }, ''],
+  ])('counts a requester who %s as stuck', (_, work, tasks) => {
+    const { send, wait, view } = open()
+    send('a', { ...work, help })
+    wait(1)
+    expect(view().groups).toMatchObject([{ id: helpRule, tasks, people: [{ name: 'Ines', minutes: 1 }] }])
+    expect(view().stops.filter(({ stuck }) => stuck > 0)).toHaveLength(1)
+  })
+
+  test('still counts a requester whose laptop is asleep as stuck, and the queue says that it’s offline', () => {
+    const { send, wait, view, online, room } = open()
+    send('a', { ...echo, help })
+    online.delete('a')
+    wait(3)
+    expect(view().stops[2]).toEqual({ name: 'once', stuck: 1, moving: 0, offline: 0 })
+    expect(room.get(helpQueueEntry)![0]!.state).toBe('offline')
+  })
+
   test('names the task before any check fails, and follows the failures after the request', () => {
     const { send, room } = open()
     const row = () => room.get(helpQueueEntry)![0]
     send('a', { passed: ['deliver'], failure: null, help })
-    expect(row()).toMatchObject({ task: 'Task 2, spread', state: 'moving', error: '' })
+    expect(row()).toMatchObject({ task: 'Task 2, spread', state: 'stuck', error: '' })
     send('a', { ...echo, error: 'Sent back' })
     expect(row()).toMatchObject({ task: 'Task 3, once', state: 'stuck', error: 'Sent back' })
     send('a', twice)
@@ -291,7 +313,10 @@ describe('the saved session', () => {
     await before.board.run(showEcho)
     before.send('a', fixed)
     const after = open(new Store(join(folder, 'room.jsonl')))
-    expect(after.groups()).toEqual([['Sends the rumor back', 5, 5]])
+    expect(after.groups()).toEqual([
+      ['Sends the rumor back', 5, 5],
+      ['Asked for help, with no failing check', 5],
+    ])
     for (const name of [helpQueueEntry, spotlightEntry])
       expect(after.room.get<unknown>(name)).toEqual(before.room.get<unknown>(name))
   })

@@ -1,7 +1,7 @@
 <!-- Shows the presenter a rule as the projector would, with the button that puts it there. -->
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef } from 'vue'
-import { checkerRule, hasRun, maxPromptChars, spotlightEntry } from '../../../stage/protocol/lab-board.ts'
+import { checkerRule, hasRun, helpRule, maxPromptChars, spotlightEntry } from '../../../stage/protocol/lab-board.ts'
 import type { BoardCommand, StuckGroup } from '../../../stage/protocol/lab-board.ts'
 import { room } from '../../room/room-state.ts'
 import FailureSentence from './FailureSentence.vue'
@@ -48,7 +48,11 @@ function finishEditing(): void {
 </script>
 
 <template>
-  <section v-if="!hasRun(group.id)" class="lab-board-panel">
+  <section v-if="group.id === helpRule" class="lab-board-panel">
+    <h2>{{ group.label }}</h2>
+    <p class="placeholder">{{ text.noFailure }}</p>
+  </section>
+  <section v-else-if="!hasRun(group.id)" class="lab-board-panel">
     <h2>{{ group.label }}</h2>
     <p class="placeholder">{{ group.id === checkerRule ? text.checker : text.compile }}</p>
     <button

@@ -59,7 +59,11 @@ const axisMinutes = computed(() => {
       <RuleSketch v-if="row.diagram?.figure?.kind === 'sequence'" class="sketch" :figure="row.diagram.figure" />
       <button type="button" class="why" :aria-pressed="row.id === selected">
         <b :title="row.label">{{ row.label }}</b>
-        <span><span>{{ row.tasks }}</span> <strong v-if="row.names">· {{ row.names }}</strong></span>
+        <span
+          ><span>{{ row.tasks || strings.help.allPassed }}</span> <strong v-if="row.names"
+            >· {{ row.names }}</strong
+          ></span
+        >
       </button>
       <StuckTimes class="times" :people="row.people" :axis-minutes="axisMinutes" />
       <button

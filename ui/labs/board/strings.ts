@@ -80,6 +80,7 @@ export const strings = {
     checker: 'Their browser couldn’t start the checks, so their code may be fine. Suggest a reload or another browser.',
     compile:
       'Code that doesn’t compile or load has no run to draw. You’ll see each error when its owner asks for help.',
+    noFailure: 'There’s no failure to show. The help queue has their seats and questions.',
     question: 'Question for the room',
     edit: 'Edit',
     done: 'Done',
