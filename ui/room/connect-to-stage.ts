@@ -22,7 +22,7 @@ export const reconnectCount = readonly(reconnects)
 /**
  * Connects this window to the session server, and reconnects if the socket closes or the heartbeats stop. After a
  * laptop wakes from sleep, a dead socket often still appears to be open. Changes made while disconnected are dropped,
- * because replaying them could revert the session to an older state.
+ * because replaying them could revert the session to an older state. `room.save` resends the ones that matter.
  */
 export function connectToStage(onMessage: (message: ServerMessage) => void): (change: EntryChange) => void {
   let socket: WebSocket

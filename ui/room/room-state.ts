@@ -8,6 +8,8 @@ const entries = shallowReactive(new Map<string, unknown>())
 const leads = ref(true)
 const isRefused = ref(false)
 const hasLostLead = ref(false)
+/** For each entry that {@link room.save} is waiting on, the server's value and then the unacknowledged ones. */
+const unsaved = new Map<string, unknown[]>()
 let send: (change: EntryChange) => void = () => {}
 
 /** This window's copy of the session state. It's local until {@link joinRoom} is called. */
@@ -31,6 +33,16 @@ export const room = {
     else entries.set(name, value)
     send({ entry: [name, value], goesOn })
   },
+
+  /**
+   * Like `say`, for input that has to survive an outage, such as a hand count. If the server doesn't acknowledge it, it's
+   * sent again on reconnecting, unless another window has changed the entry since.
+   */
+  save<Value>(name: EntryName<Value>, value: NoInfer<Value>): void {
+    if (!leads.value) return
+    unsaved.set(name, [...(unsaved.get(name) ?? [entries.get(name)]), value])
+    room.say(name, value)
+  },
 }
 
 /** Takes a handler for incoming messages, and returns a function that sends changes. */
@@ -53,7 +65,7 @@ export function joinRoom(connect: Connect): Promise<void> {
 
 let sessionId: string | undefined
 
-function applyMessage({ entries: updates, welcome }: ServerMessage): void {
+function applyMessage({ entries: updates, welcome, answers }: ServerMessage): void {
   if (welcome !== undefined) {
     if (sessionId !== undefined && sessionId !== welcome.room) return restartForNewSession()
     sessionId = welcome.room
@@ -65,6 +77,24 @@ function applyMessage({ entries: updates, welcome }: ServerMessage): void {
   for (const [name, value] of updates)
     if (value === null) entries.delete(name)
     else entries.set(name, value)
+  if (answers !== undefined) acknowledge(answers)
+  if (welcome !== undefined) resendUnsaved()
+}
+
+function acknowledge(name: string): void {
+  const values = unsaved.get(name)
+  values?.shift()
+  if (values?.length === 1) unsaved.delete(name)
+}
+
+/** The server may have received some of the values, and lost the connection before it could say so. */
+function resendUnsaved(): void {
+  const pending = [...unsaved]
+  unsaved.clear()
+  for (const [name, values] of pending) {
+    const received = values.findLastIndex((value) => JSON.stringify(value) === JSON.stringify(entries.get(name)))
+    if (received >= 0) for (const value of values.slice(received + 1)) room.save(name, value)
+  }
 }
 
 /** Reloads at the first slide, so that a new audience sees nothing left over from the previous session. */

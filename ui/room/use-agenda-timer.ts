@@ -16,12 +16,12 @@ export function useAgendaTimer(slide: () => number) {
   )
 
   function start(minutes: number): void {
-    room.say(agendaEntry(slide()), Date.now() + minutes * 60_000)
+    room.save(agendaEntry(slide()), Date.now() + minutes * 60_000)
   }
 
   /** If the time has run out, the extra minutes count from now. */
   function adjust(minutes: number): void {
-    room.say(agendaEntry(slide()), Math.max(endTimeMs.value ?? 0, Date.now()) + minutes * 60_000)
+    room.save(agendaEntry(slide()), Math.max(endTimeMs.value ?? 0, Date.now()) + minutes * 60_000)
   }
 
   return { endTimeMs, secondsLeft, start, adjust }

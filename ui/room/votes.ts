@@ -64,7 +64,7 @@ export const votes = {
   setHands(id: string, options: number, option: number, hands: number): void {
     const previous = votes.of(id, options)
     const count = Math.min(Math.max(Math.round(Number.isFinite(hands) ? hands : 0), 0), maxHandCount)
-    room.say(handsEntry(id), {
+    room.save(handsEntry(id), {
       ...previous,
       counts: previous.counts.map((each, index) => (index === option ? count : each)),
     })

@@ -17,7 +17,7 @@ const posts = computed(() =>
 const participants = computed(() => snapshot.nodes.filter(({ role }) => role === 'participant'))
 
 function change(changes: NetworkModeration): void {
-  room.say(networkModerationEntry, { ...moderation.value, ...changes })
+  room.save(networkModerationEntry, { ...moderation.value, ...changes })
 }
 </script>
 

@@ -8,6 +8,7 @@ interface RoomState {
     readonly hasLostLead: { readonly value: boolean }
     get(name: string): unknown
     say(name: string, value: unknown, goesOn?: boolean): void
+    save(name: string, value: unknown): void
   }
   joinRoom(connect: (hear: (message: ServerMessage) => void) => (change: EntryChange) => void): Promise<void>
 }
@@ -27,7 +28,8 @@ async function open() {
     })
   const welcome = (entries: ServerMessage['entries'], more: Partial<Welcome> = {}) =>
     hear({ entries, welcome: { leads: true, hasOldKey: false, room: 'a', ...more } })
-  return { room, sent, join, welcome, hear: (...entries: ServerMessage['entries']) => hear({ entries }) }
+  const acknowledge = (name: string) => hear({ entries: [], answers: name })
+  return { room, sent, join, welcome, acknowledge, hear: (...entries: ServerMessage['entries']) => hear({ entries }) }
 }
 
 const reload = vi.fn<() => void>()
@@ -86,6 +88,35 @@ test('when a new session starts, the window reloads at the first slide and stays
   welcome([], { room: 'b' })
   expect(replaceState.mock.lastCall?.[2]).toBe('#/presenter/1')
   expect(reload).toHaveBeenCalledOnce()
+})
+
+test.each([
+  ['none of it', 5, {}, [1, 12], 12],
+  ['its first digit', 1, {}, [12], 12],
+  ['all of it', 12, {}, [], 12],
+  ['a count from another window', 7, {}, [], 7],
+  ['revoked this window’s access', 5, { leads: false }, [], 5],
+  ['started a new session', 5, { room: 'b' }, [], 12],
+])('after an outage, resends only the missing input if the server has %s', async (_, held, more, resent, shown) => {
+  const { room, sent, join, welcome } = await open()
+  void join()
+  welcome([['hands', 5]])
+  for (const count of [1, 12]) room.save('hands', count)
+  room.say('place', 2)
+  sent.length = 0
+  welcome([['hands', held]], more)
+  expect(sent.map(({ entry }) => entry)).toEqual(resent.map((count) => ['hands', count]))
+  expect(room.get('hands')).toBe(shown)
+})
+
+test('does not resend acknowledged input that another window has undone during an outage', async () => {
+  const { room, join, welcome, acknowledge } = await open()
+  void join()
+  welcome([])
+  room.save('hands', 12)
+  acknowledge('hands')
+  welcome([])
+  expect(room.get('hands')).toBeUndefined()
 })
 
 test('joining resolves when the server responds, or after two seconds', async () => {
