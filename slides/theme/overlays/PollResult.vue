@@ -8,6 +8,10 @@ import { strings } from '../strings.ts'
 
 const typed = ref<number | ''>('')
 
+function markNumber(): void {
+  if (typed.value !== '') polls.resolve(typed.value, '')
+}
+
 function markMetric(index: string): void {
   const { value, unit } = shownDemo.value!.results()[Number(index)]!
   polls.resolve(value, unit)
@@ -15,8 +19,8 @@ function markMetric(index: string): void {
 </script>
 
 <template>
-  <form class="poll-result" @submit.prevent="typed !== '' && polls.resolve(typed, '')">
-    <!-- The values aren't listed, because this window may be on the projector. -->
+  <div class="poll-result">
+    <!-- The values aren't listed, because a single window is also the projector. -->
     <ActionSelect v-if="shownDemo" :aria-label="strings.polls.markMetric" @choose="markMetric">
       <option value="" disabled>{{ strings.polls.markMetric }}</option>
       <option v-for="({ label }, i) of shownDemo.results()" :key="i" :value="i">{{ label }}</option>
@@ -27,8 +31,9 @@ function markMetric(index: string): void {
       step="any"
       :placeholder="strings.polls.markNumber"
       :aria-label="strings.polls.markNumber"
+      @change="markNumber"
     />
-  </form>
+  </div>
 </template>
 
 <style scoped>

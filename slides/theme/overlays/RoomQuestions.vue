@@ -45,7 +45,7 @@ const drafts = reactive(new Map<number, string>())
 
 /** Written answers appear in the participants' downloads and in the session report. */
 function saveAnswer(id: number, event: Event): void {
-  room.say(answersEntry, { ...answers.value, [id]: (event.target as HTMLInputElement).value })
+  room.save(answersEntry, { ...answers.value, [id]: (event.target as HTMLInputElement).value })
   drafts.delete(id)
 }
 
@@ -55,18 +55,18 @@ function toggle(question: AudienceQuestion | undefined): void {
 }
 
 function remove(text: string | undefined): void {
-  if (text !== undefined) room.say(removedEntry, [...removed.value, text])
+  if (text !== undefined) room.save(removedEntry, [...removed.value, text])
 }
 
 function restore(text: string): void {
-  room.say(
+  room.save(
     removedEntry,
     removed.value.filter((each) => each !== text),
   )
 }
 
 function toggleAnswered({ id, isAnswered }: AudienceQuestion): void {
-  room.say(markQuestionEntry, { id, isAnswered: !isAnswered })
+  room.save(markQuestionEntry, { id, isAnswered: !isAnswered })
 }
 
 /** A question on the projector has been discussed, so X keeps it as answered instead of deleting it from the report. */
@@ -111,6 +111,7 @@ useKeys({ a: () => toggle(next.value), x: dismiss })
         :aria-label="strings.questions.answer"
         @input="drafts.set(question.id, ($event.target as HTMLInputElement).value)"
         @change="saveAnswer(question.id, $event)"
+        @keydown.enter="$event.isComposing || ($event.target as HTMLElement).blur()"
       />
     </p>
     <details v-if="names.length > 0">

@@ -4,7 +4,8 @@ import { defineShortcutsSetup } from '@slidev/types'
 import { useEventListener } from '@vueuse/core'
 import { onScopeDispose } from 'vue'
 import { nextStep, previousStep } from '../../../ui/room/clicker.ts'
-import { overlaySelector, useKeys } from '../../../ui/page/use-keys.ts'
+import { useKeys } from '../../../ui/page/use-keys.ts'
+import { releaseFocusForClicker } from '../deck/release-focus-for-clicker.ts'
 import { toggleDarkMode } from '../deck/share-dark-mode.ts'
 
 const letterShortcuts = ['toggle_dark', 'toggle_overview', 'goto']
@@ -45,20 +46,6 @@ export default defineShortcutsSetup((slidev, shortcuts) => {
     { name: 'last_slide', key: 'end', fn: slidev.goLast },
   ]
 })
-
-/**
- * Slidev ignores keys while a control has the focus. That would disable the clicker after typing a hand count, and the
- * slide grid's keys after opening it with a button.
- */
-function releaseFocusForClicker(): void {
-  const onKey = ({ key, target }: KeyboardEvent): void => {
-    const isPageKey = key === 'PageDown' || key === 'PageUp'
-    const isGridKey = /^(?:Arrow|Escape)/.test(key) && document.querySelector(overlaySelector) !== null
-    if ((isPageKey || isGridKey) && target instanceof HTMLElement && target.matches('input, select, button, a'))
-      target.blur()
-  }
-  useEventListener('keydown', onKey, { capture: true })
-}
 
 /**
  * Disables Slidev's shortcuts when the user types a character, holds Ctrl, Cmd, or Alt, or operates a slider or a dropdown,

@@ -66,6 +66,43 @@ test("an arrow key that moves a figure's slider doesn't turn the slide, but a cl
   expect(locks()).toBe(0)
 })
 
+test.each([
+  ['ArrowRight', '<input type="number" value="12">', true],
+  ['ArrowUp', '<input type="number" value="12">', true],
+  ['b', '<input type="number" inputmode="numeric">', true],
+  ['7', '<input type="number" inputmode="numeric">', false],
+  ['.', '<input type="number">', false],
+  ['ArrowLeft', '<input>', true],
+  ['ArrowLeft', '<input value="Why?">', false],
+  ['PageDown', '<textarea>Why?</textarea>', true],
+  ['ArrowRight', '<button></button>', true],
+  [' ', '<button></button>', false],
+  ['ArrowRight', '<input type="checkbox">', true],
+  ['ArrowRight', '<input type="range">', false],
+  ['ArrowDown', '<select></select>', false],
+])('"%s" in %s reaches the deck: %s', async (key, html, reachesDeck) => {
+  await open()
+  document.body.innerHTML = html
+  const control = document.body.firstElementChild
+  control.addEventListener('keydown', (event) => event.stopPropagation())
+  control.focus()
+  const onKey = vi.fn()
+  addEventListener('keydown', onKey)
+  pressKey(key)
+  removeEventListener('keydown', onKey)
+  expect(onKey.mock.calls.map(([event]) => event.key)).toEqual(reachesDeck ? [key] : [])
+  expect(document.activeElement).toBe(reachesDeck ? document.body : control)
+})
+
+test('an arrow key leaves a list that was clicked and closed without a change', async () => {
+  await open()
+  const list = document.body.appendChild(document.createElement('select'))
+  list.dispatchEvent(new Event('pointerdown', { bubbles: true }))
+  list.focus()
+  pressKey('ArrowRight')
+  expect(document.activeElement).toBe(document.body)
+})
+
 test('the F key exits fullscreen, and does nothing if the Fullscreen API is unavailable or denied', async () => {
   const { type } = await open()
   for (const requestFullscreen of [undefined, () => Promise.reject(new Error('in a frame'))]) {
