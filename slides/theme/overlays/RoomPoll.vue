@@ -1,5 +1,6 @@
 <!-- An ad hoc poll. It covers the slide on every screen and also appears on phones. -->
 <script setup lang="ts">
+import { useNav } from '@slidev/client'
 import { computed } from 'vue'
 import { directionOf } from '../../../shared/text-direction.ts'
 import type { WordCount } from '../../../shared/count-words.ts'
@@ -7,6 +8,7 @@ import { removedEntry } from '../../../stage/protocol/messages.ts'
 import { polls } from '../../../ui/room/polls.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { useBallot } from '../../../ui/votes/use-ballot.ts'
+import { hasPresenterControls } from '../../../ui/votes/use-presenter-controls.ts'
 import { strings } from '../strings.ts'
 import PollResult from './PollResult.vue'
 import { shownOptions } from '../../../ui/votes/shown-answers.ts'
@@ -20,6 +22,8 @@ import { votes } from '../../../ui/room/votes.ts'
 import WordCloud from '../../../ui/votes/WordCloud.vue'
 import { correctAnswerOf, optionsOf } from '../../../stage/protocol/question-kinds.ts'
 
+const { isPresenter } = useNav()
+const hasControls = computed(() => hasPresenterControls(isPresenter.value))
 const poll = computed(polls.open)
 const id = computed(() => poll.value?.id ?? '')
 const { canVote, own: ownVote, vote, problem } = useBallot(() => id.value)
@@ -35,7 +39,7 @@ const isLong = computed(() => (poll.value?.text.length ?? 0) > 45)
 const chartSize = computed(() => ({ width: 906, height: isLong.value ? 470 : 500 }))
 
 function remove({ spellings }: WordCount): void {
-  room.say(removedEntry, [...(room.get(removedEntry) ?? []), ...spellings])
+  room.save(removedEntry, [...(room.get(removedEntry) ?? []), ...spellings])
 }
 </script>
 
@@ -76,8 +80,8 @@ function remove({ spellings }: WordCount): void {
     <footer>
       <VoteField v-if="poll.kind !== 'choice' && !isResolved" :question="poll.id" :label="poll.text" />
       <span v-if="problem" role="alert">{{ problem }}</span>
-      <VoteControls :question="poll.id" />
-      <template v-if="room.leads.value">
+      <VoteControls :question="poll.id" :is-read-only="!hasControls" />
+      <template v-if="hasControls">
         <PollResult v-if="poll.kind === 'number' && votes.areShown(id)" />
         <button type="button" class="theme-button end" @click="polls.end()">{{ strings.polls.end }}</button>
       </template>

@@ -9,14 +9,15 @@ import { mockSlide } from './host.ts'
 export function mockSlidev() {
   const clicks = ref(0)
   const isActive = ref(true)
+  const isPresenter = ref(true)
   mockSlide({ clicks, isActive, next: () => clicks.value++ })
   mockModules({
     '@slidev/client': {
       useIsSlideActive: () => isActive,
-      useNav: () => ({ next: () => clicks.value++, isPresenter: ref(true), slides: ref([]) }),
+      useNav: () => ({ next: () => clicks.value++, isPresenter, slides: ref([]) }),
       useSlideContext: () => ({ $clicks: clicks, $page: ref(1), $renderContext: ref('slide') }),
     },
     '/ui/room/served.ts': { isServed: true, presentationId: '' },
   })
-  return { clicks, isActive }
+  return { clicks, isActive, isPresenter }
 }

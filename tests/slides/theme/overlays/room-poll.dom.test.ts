@@ -1,8 +1,9 @@
 import { mount } from '@vue/test-utils'
 import { expect, test } from 'vitest'
-import { pollEntry, votesEntry } from '../../../../stage/protocol/messages.ts'
+import { pollEntry, presenterViewEntry, turnoutEntry, votesEntry } from '../../../../stage/protocol/messages.ts'
 import { click, textsOf } from '../../../ui/support/page.ts'
 import { joinAsParticipant } from '../../../ui/support/participant.ts'
+import { joinRoom } from '../../../ui/support/room.ts'
 import { mockSlidev } from '../../../ui/support/slidev.ts'
 
 const poll = { id: 'first', slide: 1, title: '', text: 'What was clear?', kind: 'text' }
@@ -42,6 +43,20 @@ test("a participant's choice is marked, and each option gets its own votes", asy
   await server.tell(votesEntry('first'), [0, 3])
   expect(textsOf(page, '[aria-pressed=true], .end, form')).toEqual(['No'])
   expect(textsOf(page, 'li')).toEqual(['Yes 0 0%', 'No 3 100%'])
+})
+
+test.each([
+  ['the presenter view', true, 1, 3],
+  ['the projector', false, 1, 0],
+  ['a single window', false, null, 3],
+])('%s shows the presenter’s buttons only if it isn’t just for the audience', async (_, isPresenter, view, count) => {
+  const { tell } = await joinRoom()
+  mockSlidev().isPresenter.value = isPresenter
+  const page = mount((await import('../../../../slides/theme/overlays/RoomPoll.vue')).default)
+  await tell(presenterViewEntry, view)
+  await tell(turnoutEntry, { phones: 3, asked: 0, best: [] })
+  await tell(pollEntry, poll)
+  expect(page.findAll('footer button')).toHaveLength(count)
 })
 
 test('a result of zero closes a number poll', async () => {

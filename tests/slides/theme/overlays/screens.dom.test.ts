@@ -69,7 +69,7 @@ test('winners who tie share first place', async () => {
 })
 
 test('the presenter removes every spelling of a word from a poll, and then ends it', async () => {
-  const { page, tell, room } = await open('RoomPoll')
+  const { page, tell, room } = await open('RoomPoll', { isPresenter: true })
   await tell(removedEntry, ['earlier'])
   await tell(pollEntry, { id: 'poll', slide: 1, text: '', kind: 'text' })
   await tell(votesEntry('poll'), ['spam', 'SPAM', 'fine'])
