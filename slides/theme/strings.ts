@@ -224,6 +224,9 @@ export const strings = {
   oneBrowser: 'On a published site, slides sync only within this browser.',
   serverDown: 'The server isn’t responding, so other screens aren’t following you.',
   serverDownFix: 'Check the network, or run the same start command again. The session will resume.',
+  stillShared: (labs: readonly string[]) =>
+    `The audience can download your lab file for ${new Intl.ListFormat('en').format(labs)}.`,
+  stopSharing: 'Stop sharing',
   reconnecting: 'Server unreachable. Reconnecting…',
   notesPending: 'The notes haven’t loaded yet.',
   tabs: { notes: 'Notes', slide: 'Slide', audience: 'Audience' },

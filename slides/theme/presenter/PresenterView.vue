@@ -25,6 +25,7 @@ import { isServerDown } from '../../../ui/room/connect-to-stage.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { isServed } from '../../../ui/room/served.ts'
 import { currentDemo as demo } from '../../../ui/demo/presented/use-presented-demo.ts'
+import { sharedLabs, stopSharing } from '../../../ui/demo/presented/use-volunteers.ts'
 import SlideThumbnail from '../deck/SlideThumbnail.vue'
 import PresenterNotes from './PresenterNotes.vue'
 import PresenterTools from './PresenterTools.vue'
@@ -57,6 +58,8 @@ const openQuestions = computed(() => {
   return unanswered.length + (room.get(helpQueueEntry) ?? []).length
 })
 
+const sharingNotice = computed(() => (sharedLabs().length > 0 ? strings.stillShared(sharedLabs()) : undefined))
+
 function setParameter(name: string, value: unknown): void {
   demo.value?.touch()
   const target = demo.value?.beats ?? demo.value?.player
@@ -68,6 +71,10 @@ function setParameter(name: string, value: unknown): void {
   <main class="slidev-presenter" :data-tab="tab" :aria-label="strings.title" :inert="board !== undefined">
     <p v-if="isServerDown" class="presenter-alert" role="alert">
       <b>{{ strings.serverDown }}</b> {{ strings.serverDownFix }}
+    </p>
+    <p v-else-if="sharingNotice" class="presenter-alert is-notice" role="status">
+      <span>{{ sharingNotice }}</span>
+      <button type="button" @click="stopSharing">{{ strings.stopSharing }}</button>
     </p>
     <div class="presenter-slide" :class="{ 'is-pointing': isPointing }" v-bind="pointerHandlers">
       <SlideContainer is-main><SlidesShow render-context="presenter" /></SlideContainer>
@@ -129,7 +136,7 @@ function setParameter(name: string, value: unknown): void {
     v-if="board"
     :key="board.lab"
     v-bind="{ board, step }"
-    :alert="isServerDown ? `${strings.serverDown} ${strings.serverDownFix}` : undefined"
+    :alert="isServerDown ? `${strings.serverDown} ${strings.serverDownFix}` : sharingNotice"
     @close="openLab = undefined"
   />
   <Goto />

@@ -26,15 +26,26 @@ export interface CodeCredit {
   readonly intro: string
 }
 
+/** Returns the labs for which the audience can download the presenter's own file. */
+export function sharedLabs(): string[] {
+  const choices = room.get(shownCodeEntry) ?? {}
+  return Object.keys(choices).filter((lab) => typeof choices[lab] === 'string')
+}
+
+export function stopSharing(): void {
+  const choices = Object.entries(room.get(shownCodeEntry) ?? {})
+  room.save(shownCodeEntry, Object.fromEntries(choices.filter(([, choice]) => typeof choice !== 'string')))
+}
+
 /** Tracks the participants who have submitted code for a lab, and whose code the slides are running. */
 export function useVolunteers(lab: () => string | undefined) {
   const shownCode = computed(() => room.get(shownCodeEntry) ?? {})
   const volunteers = computed(() => (room.get(volunteersEntry) ?? []).filter(({ labs }) => labs.includes(lab() ?? '')))
   const shown = computed(() => volunteers.value.find(({ id }) => id === shownCode.value[lab()!]))
   const nameOf = ({ name, number }: Volunteer): string => boardStrings.code.sender(name, number)
-  const select = (id: CodeChoice | undefined): void => room.say(shownCodeEntry, { ...shownCode.value, [lab()!]: id })
+  const select = (id: CodeChoice | undefined): void => room.save(shownCodeEntry, { ...shownCode.value, [lab()!]: id })
   const isPrivate = computed(() => room.get(privateLabsEntry) === true)
-  const isOwnShared = computed(() => typeof shownCode.value[lab()!] === 'string')
+  const isOwnShared = computed(() => sharedLabs().includes(lab()!))
   const author = computed(() => (isOwnShared.value ? strings.volunteers.presenter : shown.value && nameOf(shown.value)))
   const runsStarter = computed(() => isPrivate.value && author.value === undefined)
 
@@ -46,7 +57,7 @@ export function useVolunteers(lab: () => string | undefined) {
 
   function option(id: string, label: string, isCurrent: boolean, choice: () => CodeChoice | undefined): CodeOption {
     const choose = (): void => {
-      room.say(codeChosenEntry(lab()!), true)
+      room.save(codeChosenEntry(lab()!), true)
       select(choice())
     }
     return { id, label, isCurrent, choose }

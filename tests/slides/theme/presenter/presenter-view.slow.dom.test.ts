@@ -6,6 +6,7 @@ import {
   audienceQuestionsEntry,
   invitationEntry,
   presenterViewEntry,
+  shownCodeEntry,
 } from '../../../../stage/protocol/messages.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
 import { attributesOf, click, settle, textsOf } from '../../../ui/support/page.ts'
@@ -74,6 +75,15 @@ test('counts the open questions, and warns while the session is unshared or its 
   )
   expect(attributesOf(page, '.presenter-hint, [role=alert]', 'class')).toEqual(['presenter-alert'])
   expect(textsOf(page, '.presenter-tabs button')).toEqual(['Notes', 'Slide', 'Audience 2'])
+})
+
+test('says on any slide that a lab file is shared, until the presenter stops sharing it', async () => {
+  const { page, room, tell } = await open()
+  await tell(shownCodeEntry, { '03-gossip': 'own 1', '07-nat': 4 })
+  expect(page.get('.presenter-alert span').text()).toBe('The audience can download your lab file for 03-gossip.')
+  await click(page, 'Stop sharing')
+  expect(room.get(shownCodeEntry)).toEqual({ '07-nat': 4 })
+  expect(page.find('.presenter-alert').exists()).toBe(false)
 })
 
 test.each(['beats', 'player'])(
