@@ -31,11 +31,13 @@ function entryForCurrentSlide<T extends { readonly slide: number }>(entry: Entry
 const question = computed(() => entryForCurrentSlide(questionEntry))
 const activity = computed(() => entryForCurrentSlide(activityEntry))
 const cast = computed(() => entryForCurrentSlide(demoAssignmentEntry))
-/** The last prediction's outcome stays on the phone until a question, a node, a lab, or a break needs the space. */
+/** The last prediction's outcome stays for one more slide, unless a question, a node, a lab, or a break needs the space. */
 const outcome = computed(() => {
   const isIdle = question.value === undefined && cast.value === undefined && activity.value === undefined
-  const latest = isIdle ? room.get(outcomeEntry) : entryForCurrentSlide(outcomeEntry)
-  return latest?.id === question.value?.id ? undefined : latest
+  const latest = room.get(outcomeEntry)
+  if (latest === undefined || latest.id === question.value?.id) return undefined
+  const slidesSince = (room.get(slidePositionEntry)?.slide ?? 0) - latest.slide
+  return slidesSince === 0 || (slidesSince === 1 && isIdle) ? latest : undefined
 })
 const asked = computed(() => room.get(turnoutEntry)?.asked ?? 0)
 /** Announces the current question, the revealed answer, or the assigned node to screen readers. */
@@ -61,7 +63,7 @@ watch([() => question.value?.id, () => cast.value?.version, asked, reconnectCoun
   <p class="unseen" role="status">{{ announcement }}</p>
   <header>
     <b>{{ strings.title }}</b>
-    <span v-if="me && asked > 0">{{ strings.score(me.right, asked) }}</span>
+    <span v-if="me?.asked">{{ strings.score(me.right, me.asked) }}</span>
   </header>
   <p v-if="isServerDown" class="note is-outage" role="alert">{{ strings.reconnecting }}</p>
   <p v-else-if="refusal && !me" class="note" role="alert">{{ refusal }}</p>

@@ -1,4 +1,4 @@
-<!-- The lab or break that's under way, with its countdown. -->
+<!-- The lab or break that's under way, with its countdown, or the closing slide's links. -->
 <script setup lang="ts">
 import { directionOf } from '../../shared/text-direction.ts'
 import { formatClock } from '../../course/decks/timetable.ts'
@@ -25,6 +25,10 @@ const session = shortAddress(location.origin)
         <code>npx peerlab lab watch <span>{{ activity.lab }}</span> <span>--session {{ session }}</span></code>
       </p>
     </template>
+    <p v-for="{ path, title, text } of activity.links" :key="path" class="next-step">
+      <a :href="`/${path}`" target="_blank">{{ title }}</a>
+      <span>{{ text }}</span>
+    </p>
   </section>
 </template>
 
@@ -35,6 +39,12 @@ h1 {
 b {
   font-size: 56px;
   font-variant-numeric: tabular-nums;
+}
+.next-step a {
+  display: block;
+  padding-block: 8px;
+  font-size: 22px;
+  font-weight: 700;
 }
 code {
   display: block;

@@ -126,6 +126,7 @@ export class Audience {
       row: phone.row,
       votes: this.#ballots.of(phone),
       right: this.#ballots.correctCount(phone),
+      asked: this.#ballots.answered,
       ...this.#questions.of(phone),
       ...(node && { node }),
     }
@@ -157,7 +158,16 @@ export class Audience {
 }
 
 /** The state of a browser that hasn't joined yet. */
-const unjoinedParticipant: Participant = { number: 0, name: '', row: 0, votes: {}, right: 0, asks: [], wants: [] }
+const unjoinedParticipant: Participant = {
+  number: 0,
+  name: '',
+  row: 0,
+  votes: {},
+  right: 0,
+  asked: 0,
+  asks: [],
+  wants: [],
+}
 
 /** Returns the chapters and demos that the presenter has shown, in the order in which they first appeared. */
 function shownMaterial(store: Store): Pick<SessionSummary, 'chapters' | 'demos'> {

@@ -88,7 +88,7 @@ export const packageEntry: EntryName<boolean> = 'package'
 
 /** The end time of a slide's lab or break, in milliseconds since the epoch. */
 export const agendaEntry = (slide: number): EntryName<number> => `agenda ${slide}`
-/** The lab or break that the presenter showed last, for the phones. */
+/** The lab, break, or closing slide that the presenter showed last, for the phones. */
 export const activityEntry: EntryName<Activity> = 'activity'
 
 /** The lab that the presenter's latest lab slide introduced. */
@@ -98,6 +98,7 @@ export interface Activity {
   readonly slide: number
   readonly title: string
   readonly lab?: string | undefined
+  readonly links?: readonly { readonly path: string; readonly title: string; readonly text: string }[] | undefined
 }
 
 /** The current {@link Question}. Set by the presenter window that's showing it. */
@@ -258,8 +259,9 @@ export interface Participant {
   readonly name: string
   /** The chosen option or free-form answer, keyed by question ID. */
   readonly votes: { readonly [question: string]: number | string }
-  /** The number of correct answers. */
+  /** The number of correct answers, out of `asked`. */
   readonly right: number
+  readonly asked: number
   readonly row: number
   /** The IDs of the questions that this participant asked. */
   readonly asks: readonly number[]

@@ -72,6 +72,7 @@ const demo = v.object({
 /** The report writes a row for each raised hand, so the count needs a limit. */
 const handCount = v.pipe(nonNegativeInteger, v.maxValue(100_000))
 const hands = v.object({ counts: v.array(handCount), isRevealed: v.boolean() })
+const links = v.optional(v.array(v.object({ path: v.string(), title: v.string(), text: v.string() })))
 const asked = { id: v.string(), slide: nonNegativeInteger, title: v.string(), text: v.string() }
 const questionKinds = {
   choice: v.object({
@@ -162,7 +163,7 @@ const schemas: readonly (readonly [name: string | ((id: never) => string), schem
   [networkModerationEntry, networkModeration],
   [currentLabEntry, v.string()],
   [agendaEntry, v.number()],
-  [activityEntry, v.object({ slide: nonNegativeInteger, title: v.string(), lab: v.optional(v.string()) })],
+  [activityEntry, v.object({ slide: nonNegativeInteger, title: v.string(), lab: v.optional(v.string()), links })],
 ]
 
 /** Null is valid for any entry, since a null value deletes the entry. */

@@ -1,8 +1,10 @@
 <!-- Ends a lecture with three things that a newcomer is ready for, and says where an audience can find them. -->
 <script setup lang="ts">
-import { computed } from 'vue'
-import { practicePath } from '../../../stage/protocol/messages.ts'
+import { computed, watch } from 'vue'
+import { activityEntry, practicePath } from '../../../stage/protocol/messages.ts'
+import { useSlide } from '../../../ui/page/host.ts'
 import { audienceAddress } from '../../../ui/room/audience-address.ts'
+import { room } from '../../../ui/room/room-state.ts'
 import { shortAddress } from '../../../ui/room/short-address.ts'
 import { isSelfPaced } from '../../../ui/votes/own-guesses.ts'
 import { courseModules, warmUpLab } from '../../modules.ts'
@@ -18,6 +20,14 @@ const steps = [
 ] as const
 
 const address = computed(audienceAddress)
+
+// The session's address takes a phone to the voting page, so that page has to offer the same links.
+const { isPresented, slideNumber } = useSlide()
+watch(
+  [isPresented, room.leads],
+  () => isPresented.value && room.say(activityEntry, { slide: slideNumber.value, title: labels.title, links: steps }),
+  { immediate: true },
+)
 </script>
 
 <template>

@@ -47,7 +47,7 @@ test('does not carry a typed answer over to the next question', async () => {
 test('the phone page shows the score, and how a prediction turned out on the slide that answers it', async () => {
   const { server, page } = await open()
   await server.tell(turnoutEntry, { phones: 3, asked: 2, best: [] })
-  await server.accept({ right: 1, votes: { q: 0, n: '50' } })
+  await server.accept({ right: 1, asked: 2, votes: { q: 0, n: '50' } })
   await server.tell(outcomeEntry, { ...question, kind: 'choice', options: ['few', 'all'], right: 1 })
   expect(textOf(page)).toBe(
     'Peerlab 1 of 2 points Gossip Result: all You predicted few. Follow along on the slides. The next ' +
@@ -60,6 +60,27 @@ test('the phone page shows the score, and how a prediction turned out on the sli
     'Gossip Result: 54 peers You predicted 50 peers. Your answer ranks 2 of 3. Follow along on the slides. ' +
       'The next question will appear here.',
   )
+})
+
+test('the score changes in one step, when the server has counted both of its numbers', async () => {
+  const { server, page } = await open()
+  await server.tell(turnoutEntry, { phones: 3, asked: 1, best: [] })
+  await server.accept({ right: 2, asked: 2 })
+  expect(page.get('header span').text()).toBe('2 of 2 points')
+})
+
+test.each([1, 4])('drops the outcome from slide 2 when the presenter jumps to slide %i', async (slide) => {
+  const { server, page } = await open()
+  await server.tell(outcomeEntry, { ...question, slide: 2, kind: 'choice', options: ['few', 'all'], right: 1 })
+  await server.tell(slidePositionEntry, { slide, clicks: 0 })
+  expect(page.get('main').text()).toBe(strings.waiting)
+})
+
+test('offers the links of the closing slide', async () => {
+  const { server, page } = await open()
+  const links = [{ path: 'playground/?puzzle=1', title: 'Solve a puzzle', text: 'It takes no code.' }]
+  await server.tell(activityEntry, { slide: 1, title: 'Thank you', links })
+  expect(page.get('main a').attributes('href')).toBe('/playground/?puzzle=1')
 })
 
 test('shows a server error until the phone has joined', async () => {

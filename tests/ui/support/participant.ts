@@ -6,7 +6,7 @@ import { settle } from './page.ts'
 /** Joins a session as a participant. Each request to the server stays pending until the test accepts or rejects it. */
 export async function joinAsParticipant() {
   const session = await joinRoom(false)
-  let participant: Participant = { number: 1, name: '', row: 0, votes: {}, right: 0, asks: [], wants: [] }
+  let participant: Participant = { number: 1, name: '', row: 0, votes: {}, right: 0, asked: 0, asks: [], wants: [] }
   const pending: ((response: Response) => void)[] = []
   const requests: ParticipantInput[] = []
   vi.stubGlobal('fetch', (_url: string, { body }: { body?: string }) => {

@@ -120,12 +120,13 @@ test.each([
 })
 
 test('the next steps link to the site, and show an address once there is one', async () => {
-  const { page, tell } = await open('NextSteps')
+  const { page, room, tell } = await open('NextSteps')
   expect(textsOf(page, 'code')).toEqual(['npx peerlab start'])
   await tell(addressEntry, 'http://192.0.2.7:3030/')
   expect(textsOf(page, 'code')).toEqual(['192.0.2.7:3030'])
   const paths = ['playground/?puzzle=1', 'practice/#hello', 'read/03-gossip/']
   expect(attributesOf(page, 'a', 'href')).toEqual(paths.map((path) => `./${path}`))
+  expect(room.get(activityEntry).links.map(({ path }) => path)).toEqual(paths)
 })
 
 test("a lab step announces itself, and lists the core tasks until there's progress to show", async () => {
