@@ -22,8 +22,8 @@ async function onClick({ target }: Event): Promise<void> {
   if (pressed === null) return close()
   const found = entries.find(({ term }) => term === pressed.dataset['term'])
   if (found === undefined || note.value === undefined) return
-  const here = `/#${pressed.closest('.chapter-section')?.id}`
-  shown.value = found.section?.path.endsWith(here) ? { ...found, section: undefined } : found
+  const definition = document.getElementById(found.section?.path.split('#')[1] ?? '')
+  shown.value = definition?.parentElement?.contains(pressed) ? { ...found, section: undefined } : found
   button = pressed
   await nextTick()
   const { left, bottom } = pressed.getBoundingClientRect()
@@ -37,9 +37,22 @@ async function onClick({ target }: Event): Promise<void> {
 function close(): void {
   shown.value = undefined
   // A click on another control has already moved the focus there.
-  if (document.activeElement === note.value || document.activeElement === document.body)
+  if (note.value?.contains(document.activeElement) || document.activeElement === document.body)
     button?.focus({ preventScroll: true })
   button = undefined
+}
+
+/** The link moves the focus to the definition, so the term mustn't take it back. */
+function onFollow(): void {
+  button = undefined
+  close()
+}
+
+/** The note is at the end of the page, so Tab has to leave it by way of its term. */
+function onTab(event: KeyboardEvent): void {
+  if (event.shiftKey) event.preventDefault()
+  const isBeforeLink = event.target === note.value && shown.value?.section !== undefined
+  if (event.shiftKey || !isBeforeLink) close()
 }
 
 /** The browser also scrolls, to keep the text in place while a figure above it loads. */
@@ -61,9 +74,19 @@ useEventListener('scroll', onScroll, { passive: true })
 </script>
 
 <template>
-  <div v-show="shown" ref="note" class="term-note" role="note" tabindex="-1" :aria-label="strings.term">
+  <div
+    v-show="shown"
+    ref="note"
+    class="term-note"
+    role="note"
+    tabindex="-1"
+    :aria-label="strings.term"
+    @keydown.tab="onTab"
+  >
     <b>{{ shown?.term }}</b> <span>{{ shown?.meaning }}</span>
-    <a v-if="shown?.section" :href="siteAddress(shown.section.path)">{{ strings.explainedIn(shown.section.name) }}</a>
+    <a v-if="shown?.section" :href="siteAddress(shown.section.path)" @click="onFollow">{{
+      strings.explainedIn(shown.section.name)
+    }}</a>
   </div>
 </template>
 

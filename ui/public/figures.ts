@@ -28,6 +28,7 @@ export { inUnit } from '../player/strings.ts'
 
 // Interaction
 export { LiveNetwork, type LivePacket, type MovingPacket } from '../figures/live/live-network.ts'
+export { onSliderKey } from '../figures/live/slider-keys.ts'
 export { Tween } from '../figures/live/tween.ts'
 export { useDrag } from '../figures/live/use-drag.ts'
 export { useLive, type Live, type LiveModel } from '../figures/live/use-live.ts'

@@ -1,6 +1,6 @@
 <!-- Draws a run. A view that needs more width than the page has is scaled down, and the reader can enlarge it. -->
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import DemoWhy from '../../../ui/demo/DemoWhy.vue'
 import { strings } from '../../../ui/player/strings.ts'
 import { useEscape } from '../../../ui/page/use-escape.ts'
@@ -26,14 +26,29 @@ const frame = ref<HTMLElement>()
 const size = useSize(frame)
 const scale = computed(() => Math.min(1, size.value.width / leastWidth) || 1)
 const isEnlarged = ref(false)
-useEscape(frame, () => (isEnlarged.value = false), isEnlarged)
+const enlargeButton = ref<HTMLElement>()
+/** Ignores the enlarged size, so that the button that has the focus stays in the page. */
+const isTooSmall = ref(false)
+watch(scale, () => (isTooSmall.value = isEnlarged.value || scale.value < minReadableScale), { immediate: true })
+
+function shrink(): void {
+  isEnlarged.value = false
+  enlargeButton.value?.focus({ preventScroll: true })
+}
+useEscape(frame, shrink, isEnlarged)
+
+/** The enlarged view covers the page, so it closes when the focus moves on. */
+function onFocusOut({ currentTarget, relatedTarget }: FocusEvent): void {
+  if (relatedTarget instanceof Node && !(currentTarget as Node).contains(relatedTarget)) isEnlarged.value = false
+}
+
 const longPress = useLongPress()
 const why = shallowRef<{ readonly node: number; readonly byKeyboard: boolean }>()
 </script>
 
 <template>
   <div v-if="$slots['default']"><slot /></div>
-  <div v-else class="view-box" :class="{ 'is-enlarged': isEnlarged }">
+  <div v-else class="view-box" :class="{ 'is-enlarged': isEnlarged }" @focusout="onFocusOut">
     <div ref="frame" class="view-frame" :class="{ 'keeps-shape': view.leastWidth }" :style="{ '--scale': scale }">
       <div class="scaled" v-bind="longPress">
         <component
@@ -53,8 +68,8 @@ const why = shallowRef<{ readonly node: number; readonly byKeyboard: boolean }>(
         @close="why = undefined"
       />
     </div>
-    <div v-if="isEnlarged || scale < minReadableScale" class="enlarge">
-      <button type="button" class="button" @click="isEnlarged = !isEnlarged">
+    <div v-if="isTooSmall" class="enlarge">
+      <button ref="enlargeButton" type="button" class="button" @click="isEnlarged = !isEnlarged">
         {{ isEnlarged ? strings.close : strings.enlarge }}
       </button>
       <button v-if="isEnlarged" type="button" class="button" @click="player.togglePlay()">

@@ -1,6 +1,6 @@
 <!-- Makes a chart's x axis a slider, with a handle under the chosen value. Coordinates are in `viewBox` units. -->
 <script setup lang="ts">
-import { useDrag } from '@peerlab/ui/figures'
+import { onSliderKey, useDrag } from '@peerlab/ui/figures'
 
 const { min, max, left, step } = defineProps<{
   label: string
@@ -31,8 +31,7 @@ const drag = useDrag(({ x }) => set(min + (x - left) / step))
     :aria-valuemax="max"
     :aria-valuenow="value"
     v-on="drag"
-    @keydown.left.down.prevent="set(value - 1)"
-    @keydown.right.up.prevent="set(value + 1)"
+    @keydown="onSliderKey($event, { value, min, max }, set)"
   >
     <rect :x="left - 24" :y="top" :width="(max - min) * step + 48" :height="bottom - top + 40" fill="transparent" />
     <g :transform="`translate(${left + (value - min) * step} ${bottom})`">

@@ -6,8 +6,8 @@ import { settle } from '../../ui/support/page.ts'
 
 const [first, second] = courseModules.flatMap(({ glossary }) => glossary)
 
-async function open() {
-  mockModules({ 'virtual:explanations': { explanations: {} } })
+async function open(explanations = {}) {
+  mockModules({ 'virtual:explanations': { explanations } })
   const note = mount((await import('../../../apps/book/TermNote.vue')).default, { attachTo: document.body })
   async function clickTerm(term: string): Promise<HTMLElement> {
     const button = document.body.appendChild(Object.assign(document.createElement('button'), { className: 'term' }))
@@ -46,4 +46,26 @@ test('a click closes the definition only if it is outside', async () => {
   document.body.click()
   await settle()
   expect(note.isVisible()).toBe(false)
+})
+
+test.each([
+  ['Tab', false],
+  ['Shift+Tab', true],
+])('%s leaves the definition by way of its term', async (_, shiftKey) => {
+  const { note, clickTerm } = await open()
+  const button = await clickTerm(first.term)
+  await note.trigger('keydown', { key: 'Tab', shiftKey })
+  expect(document.activeElement).toBe(button)
+})
+
+test('Tab visits the link to the chapter before it leaves the definition', async () => {
+  const { note, clickTerm } = await open({
+    [courseModules[0].id]: { [first.term]: { name: 'A', path: 'read/a/#b:c' } },
+  })
+  const button = await clickTerm(first.term)
+  await note.trigger('keydown', { key: 'Tab' })
+  expect(note.isVisible()).toBe(true)
+  note.get('a').element.focus()
+  await note.get('a').trigger('keydown', { key: 'Tab' })
+  expect(document.activeElement).toBe(button)
 })

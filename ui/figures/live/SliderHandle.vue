@@ -1,7 +1,8 @@
-<!-- A labeled handle inside an SVG picture. The reader drags it, or moves it with the arrow keys. -->
+<!-- A labeled handle inside an SVG picture. The reader drags it, or moves it with the keyboard. -->
 <script setup lang="ts">
 import type { Tone } from '@peerlab/engine'
 import type { Point } from '../network.ts'
+import { onSliderKey } from './slider-keys.ts'
 import { useDrag } from './use-drag.ts'
 
 const {
@@ -43,10 +44,7 @@ const drag = useDrag((point) => moveTo(valueAt(point)))
     :transform="`translate(${x} ${y})`"
     v-on="drag"
     @touchstart.prevent
-    @keydown.left.prevent="moveTo(value - step)"
-    @keydown.right.prevent="moveTo(value + step)"
-    @keydown.up.prevent="moveTo(growsUpward ? value + step : value - step)"
-    @keydown.down.prevent="moveTo(growsUpward ? value - step : value + step)"
+    @keydown="onSliderKey($event, { value, max, step, growsDownward: isVertical && !growsUpward }, moveTo)"
   >
     <rect :x="-width / 2" y="-22" :width height="44" fill="transparent" />
     <slot>

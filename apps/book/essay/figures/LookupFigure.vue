@@ -2,6 +2,7 @@
 import type { Tone } from '@peerlab/engine'
 import { computed, ref } from 'vue'
 import LiveFigure from '../../../../ui/figures/live/LiveFigure.vue'
+import { onSliderKey } from '../../../../ui/figures/live/slider-keys.ts'
 import { useDrag } from '../../../../ui/figures/live/use-drag.ts'
 import { idBits, idCount, idOfPeer, lookUp, sharedBits } from '../models/lookup.ts'
 import { arc, peers, placeOf, polar, ringRadius, translate, you, type Trail } from '../models/ring.ts'
@@ -108,8 +109,7 @@ function stateOf(peer: number): string {
               :transform="translate(polar(key / idCount, 76))"
               v-on="drag"
               @touchstart.prevent
-              @keydown.right.up.prevent="moveKey(key + 1)"
-              @keydown.left.down.prevent="moveKey(key - 1)"
+              @keydown="onSliderKey($event, { value: key, max: idCount - 1 }, moveKey)"
             >
               <circle r="34" fill="transparent" />
               <rect class="fill-second" x="-41" y="-16" width="82" height="32" rx="16" />

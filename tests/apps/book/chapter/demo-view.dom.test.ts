@@ -33,4 +33,5 @@ test.each([
   expect(textsOf(view, 'button')).toEqual(canEnlarge ? ['Close', 'Play'] : [])
   await view.get('figure').trigger('keydown', { key: 'Escape' })
   expect(view.find('.is-enlarged').exists()).toBe(false)
+  expect(document.activeElement).toBe(canEnlarge ? view.get('button').element : document.body)
 })
