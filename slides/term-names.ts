@@ -1,5 +1,7 @@
 /** Compares terms as a reader would, without regard to case, punctuation, or plurals. */
 
+const wordPattern = /[\p{L}\p{N}]+/gu
+
 /** Also ignores where the words break, so that "keepalives" is the same name as "keep-alive". */
 export function nameKey(name: string): string {
   return wordsOf(name).join('')
@@ -10,8 +12,23 @@ export function mentions(text: string, phrase: string): boolean {
   return ` ${wordsOf(text).join(' ')} `.includes(` ${wordsOf(phrase).join(' ')} `)
 }
 
+/** Returns the start and the end of the first phrase in one of the sentences of `text` whose {@link nameKey} is `key`. */
+export function findName(text: string, key: string): { readonly start: number; readonly end: number } | undefined {
+  const words = [...text.matchAll(wordPattern)]
+  for (const [i, { index: start }] of words.entries()) {
+    for (const word of words.slice(i)) {
+      const end = word.index + word[0].length
+      const phrase = text.slice(start, end)
+      const found = nameKey(phrase)
+      if (found === '' || !key.startsWith(found) || /[.!?]\s/.test(phrase)) break
+      if (found === key) return { start, end }
+    }
+  }
+  return undefined
+}
+
 function wordsOf(text: string): string[] {
-  const words = text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
+  const words = text.toLowerCase().match(wordPattern) ?? []
   return words.map(singular).filter((word) => word !== '')
 }
 

@@ -33,7 +33,7 @@ export interface ChapterSummary {
  * anchor, or a section number from stored reading progress.
  */
 export function findSection(
-  chapters: readonly ChapterSummary[],
+  chapters: readonly Pick<ChapterSummary, 'id' | 'module' | 'outline'>[],
   id: string,
   fragment: string,
 ): { readonly id: string; readonly anchor: string } | undefined {

@@ -18,7 +18,7 @@ export interface SearchEntry {
   readonly text: string
   /** A glossary entry's names, or the phrases that a section has in bold. */
   readonly defines?: readonly string[]
-  /** The path of the section that explains a glossary entry. */
+  /** The path of a glossary entry's definition in a chapter. */
   readonly explainedAt?: string | undefined
 }
 

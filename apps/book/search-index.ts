@@ -1,7 +1,8 @@
 import { groupBy } from '@peerlab/engine'
 import MiniSearch, { type SearchOptions } from 'minisearch'
-import { nameKey } from '../../slides/term-names.ts'
+import { findName, nameKey } from '../../slides/term-names.ts'
 import type { SearchEntry } from './search-entries.ts'
+import { termLink, withoutTerm } from './term-links.ts'
 
 export interface SearchHit extends SearchEntry {
   /** The part of the text around the first matching word. */
@@ -47,8 +48,20 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
     })
     const definitions = findDefinitions(entries, query)
     const others = hits.filter((hit) => !definitions.some(({ path }) => path === hit.path))
-    return [...definitions, ...others.sort((a, b) => b.rank - a.rank)].slice(0, maxResults)
+    const best = [...definitions, ...others.sort((a, b) => b.rank - a.rank)].slice(0, maxResults)
+    const terms = definitions.filter(({ explainedAt }) => explainedAt !== undefined)
+    const names = [...terms.flatMap(({ defines = [] }) => defines), query]
+    return best.map((hit) => ({ ...hit, path: pathToName(hit, names) }))
   }
+}
+
+/** Leads a result in a chapter to one of the names, and prefers one that the section defines. */
+function pathToName({ path, text, defines }: SearchEntry, names: readonly string[]): string {
+  if (defines === undefined || !path.startsWith('read/')) return path
+  const name =
+    names.find((each) => defines.map(nameKey).includes(nameKey(each))) ??
+    names.find((each) => findName(text, nameKey(each)) !== undefined)
+  return name === undefined ? path : termLink(path, name)
 }
 
 /** Returns the glossary entry that the query names, then its section, and then any other section that defines it. */
@@ -66,7 +79,10 @@ function findDefinitions(entries: readonly SearchEntry[], query: string): Search
       .slice(0, 1),
   ]
   const found = candidates.find(({ length }) => length > 0) ?? []
-  const withSections = found.flatMap((entry) => [entry, ...entries.filter(({ path }) => path === entry.explainedAt)])
+  const withSections = found.flatMap((entry) => [
+    entry,
+    ...entries.filter(({ path }) => path === withoutTerm(entry.explainedAt ?? '')),
+  ])
   const names = found.flatMap(({ defines = [] }) => defines.map((name) => name.toLowerCase()))
   return [...new Set(withSections)].map((entry) => ({
     ...entry,

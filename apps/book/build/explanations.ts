@@ -2,8 +2,8 @@
 import type { CourseModule, Term } from '../../../slides/course-module.ts'
 import { mentions, nameKey } from '../../../slides/term-names.ts'
 import type { SearchEntry } from '../search-entries.ts'
-import { textOf } from './chapter-markdown.ts'
-import { anchorOf, type Block, type Chapter } from './parse-chapter.ts'
+import { termLink } from '../term-links.ts'
+import { anchorOf, boldPhrases, type Chapter } from './parse-chapter.ts'
 
 /** Returns an entry for the text under each heading and subheading. */
 export function searchEntriesOf({ id, sections }: Chapter, about: string): SearchEntry[] {
@@ -13,13 +13,14 @@ export function searchEntriesOf({ id, sections }: Chapter, about: string): Searc
     const name = blocks[start]!.text
     const body = blocks.slice(start + 1, starts[i + 1])
     const text = body.flatMap((block) => block.text || []).join(' ')
-    return { name, about, path: `read/${id}/#${anchorOf(name)}`, text, defines: body.flatMap(boldPhrases) }
+    const defines = body.flatMap(boldPhrases).map(({ phrase }) => phrase)
+    return { name, about, path: `read/${id}/#${anchorOf(name)}`, text, defines }
   })
 }
 
 /**
- * Maps a module's terms and claims to the sections of its chapters that explain them. It omits any that no section
- * mentions, and throws if a claim quotes a passage that isn't there.
+ * Maps a module's terms and claims to the sections of its chapters that explain them, with the path of the term itself
+ * where it's bold. It omits any that no section mentions, and throws if a claim's passage isn't there.
  */
 export function findExplanations(
   { glossary, claims }: Pick<CourseModule, 'glossary' | 'claims'>,
@@ -42,20 +43,13 @@ export function findExplanations(
 
 /** A chapter defines a term where it first puts it in bold. A synonym counts only if the term itself is never bold. */
 export function findDefinition({ term, also = [] }: Term, sections: readonly SearchEntry[]): SearchEntry | undefined {
-  return [term, ...also]
-    .map((name) => sections.find(({ defines }) => defines?.map(nameKey).includes(nameKey(name))))
-    .find((section) => section !== undefined)
+  for (const name of [term, ...also]) {
+    const section = sections.find(({ defines }) => defines?.map(nameKey).includes(nameKey(name)))
+    if (section !== undefined) return { ...section, path: termLink(section.path, name) }
+  }
+  return undefined
 }
 
 function findMention(phrase: string, sections: readonly SearchEntry[]): SearchEntry | undefined {
   return sections.find(({ name, text }) => mentions(`${name} ${text}`, phrase))
-}
-
-function boldPhrases({ tokens }: Block): string[] {
-  const inline = tokens.flatMap(({ children }) => children ?? [])
-  return inline.flatMap(({ type }, start) => {
-    if (type !== 'strong_open') return []
-    const end = inline.findIndex((token, i) => i > start && token.type === 'strong_close')
-    return inline.slice(start, end).map(textOf).join('')
-  })
 }

@@ -1,6 +1,7 @@
 /** Splits a chapter's Markdown into sections and blocks. */
 import type { Token } from 'markdown-it'
 import type { Source } from '../../../slides/course-module.ts'
+import { termLink } from '../term-links.ts'
 import { chapterMarkdown, textOf, type ChapterEnv } from './chapter-markdown.ts'
 import { expandPredictions } from './inline-predictions.ts'
 import { checkNumbers, parseNumbers } from './numbered-sections.ts'
@@ -56,6 +57,7 @@ export function parseChapter(module: string, markdown: string): Chapter {
   expandPredictions(module, tokens)
   const blocks = blocksOf(tokens)
   if (blocks[0]?.tag !== 'h1') throw new Error('A chapter must start with its title, such as "# Eclipse attacks".')
+  anchorBoldPhrases(blocks)
   const starts = blocks.flatMap(({ tag }, i) => (i === 0 || tag === 'h2' ? [i] : []))
   const sections = starts.map((start, i): ChapterSection => {
     const heading = blocks[start]!
@@ -97,6 +99,30 @@ export const anchorOf = (heading: string): string =>
 /** Returns the HTML and the components in a token, which excludes any that appear in code. */
 export function htmlOf({ type, content, children }: Token): string {
   return type.startsWith('html_') ? content : (children ?? []).map(htmlOf).join('')
+}
+
+/** Returns the phrases that a block has in bold, each with the token that opens it. */
+export function boldPhrases({ tokens }: Block): { readonly phrase: string; readonly open: Token }[] {
+  const inline = tokens.flatMap(({ children }) => children ?? [])
+  return inline.flatMap((open, start) => {
+    if (open.type !== 'strong_open') return []
+    const end = inline.findIndex((token, i) => i > start && token.type === 'strong_close')
+    return { phrase: inline.slice(start, end).map(textOf).join(''), open }
+  })
+}
+
+/** Gives each bold phrase an ID, the first time that it appears under a heading. */
+function anchorBoldPhrases(blocks: readonly Block[]): void {
+  const ids = new Set<string>()
+  let heading = ''
+  for (const block of blocks) {
+    if (['h1', 'h2', 'h3'].includes(block.tag)) heading = anchorOf(block.text)
+    for (const { phrase, open } of boldPhrases(block)) {
+      const id = termLink(heading, phrase)
+      if (!ids.has(id)) open.attrSet('id', id)
+      ids.add(id)
+    }
+  }
 }
 
 /** Returns the rest of each comment on a heading that starts with `keyword`. */

@@ -3,6 +3,7 @@ import { onBeforeUnmount, onMounted, type Ref } from 'vue'
 import { chapters } from 'virtual:course'
 import { moduleAddress } from '../addresses.ts'
 import { findSection } from '../outline.ts'
+import { findTarget, withoutTerm } from '../term-links.ts'
 
 /** A scroll position that survives layout changes: a block of a section, and its distance from the viewport's top. */
 interface Place {
@@ -27,8 +28,11 @@ export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>,
     clearTimeout(timer)
     const { place } = (history.state ?? {}) as { place?: Place }
     const block = place && document.getElementById(place.anchor)?.children[place.block]
-    if (block) scrollBy(0, block.getBoundingClientRect().top - place.top)
-    else followLink(id)
+    const target = markTarget()
+    if (block) {
+      scrollBy(0, block.getBoundingClientRect().top - place.top)
+      startTabbingAt(block)
+    } else followLink(id, target)
     held = { scrollY, height: article.value!.offsetHeight }
   }
 
@@ -56,6 +60,7 @@ export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>,
     history.scrollRestoration = 'manual'
     // On a slow connection, the reader may be well into the text by now.
     if (scrollY === 0 || isAtTarget()) restore()
+    else markTarget()
   })
   useResizeObserver(article, () => {
     if (held !== undefined) restore()
@@ -75,14 +80,35 @@ function isAtTarget(): boolean {
   return Math.abs(top) < innerHeight / 4
 }
 
-function followLink(id: string): void {
-  const fragment = new URLSearchParams(`id=${location.hash.slice(1)}`).get('id')!
-  const section = findSection(chapters, id, fragment)
+function readFragment(): string {
+  return new URLSearchParams(`id=${location.hash.slice(1)}`).get('id')!
+}
+
+/** Marks the element that the URL names, because `:target` doesn't match one that was added after the page loaded. */
+function markTarget(): HTMLElement | null {
+  const target = findTarget(readFragment())
+  document.querySelector('.is-linked')?.classList.remove('is-linked')
+  target?.classList.add('is-linked')
+  return target
+}
+
+function followLink(id: string, linked: HTMLElement | null): void {
+  const fragment = readFragment()
+  const section = findSection(chapters, id, withoutTerm(fragment))
   if (section !== undefined && section.id !== id) {
     location.replace(`${moduleAddress(section.id)}#${Number(fragment) ? section.anchor : fragment}`)
     return
   }
-  const target = document.getElementById(fragment) ?? document.getElementById(section?.anchor ?? '')
-  if (target === null || target.matches('.chapter-section:first-child')) scrollTo(0, 0)
-  else target.scrollIntoView()
+  const target = linked ?? document.getElementById(section?.anchor ?? '')
+  if (target === null || target.matches('.chapter-section:first-child')) return scrollTo(0, 0)
+  target.scrollIntoView()
+  startTabbingAt(target)
+}
+
+/** Otherwise, the first Tab would go to the top of the page. A framed chapter mustn't take the focus from its lab. */
+function startTabbingAt(element: Element): void {
+  if (window !== top || document.activeElement !== document.body || element.hasAttribute('tabindex')) return
+  element.setAttribute('tabindex', '-1')
+  ;(element as HTMLElement).focus({ preventScroll: true })
+  element.removeAttribute('tabindex')
 }

@@ -61,7 +61,10 @@ function matches(text: string): boolean {
   >
     <dl>
       <div v-for="each of terms" :key="each.term" class="entry">
-        <dt><span>{{ each.term }}</span><span v-if="each.also" class="also">, {{ each.also.join(', ') }}</span></dt>
+        <dt>
+          <span :class="{ 'is-match': each.rank === 0 }">{{ each.term }}</span
+          ><span v-if="each.also" class="also">, {{ each.also.join(', ') }}</span>
+        </dt>
         <dd>
           <span>{{ each.meaning }}</span>
           <small><component :is="each.address ? 'a' : 'span'" :href="each.address">{{ each.module }}</component></small>
@@ -89,6 +92,10 @@ function matches(text: string): boolean {
 <style scoped>
 dl {
   margin: 0;
+}
+.is-match {
+  border-bottom: 3px solid var(--tone-good);
+  background: color-mix(in srgb, var(--tone-good) 22%, transparent);
 }
 .also {
   color: var(--soft);

@@ -15,11 +15,11 @@ const markdown = [
 const sections = searchEntriesOf(parseChapter('18-election', markdown), 'Elections')
 
 test.each([
-  ['where it is bold, not where it is first mentioned', { term: 'quorum' }, 'counting'],
-  ['a subheading', { term: 'runoff' }, 'ties'],
-  ['where it is bold, even if a synonym is bold earlier', { term: 'ballot', also: ['vote'] }, 'ties'],
-  ['where a synonym is bold', { term: 'poll', also: ['vote'] }, 'elections'],
-  ['its first mention if it is never bold', { term: 'majority' }, 'counting'],
+  ['where it is bold, not where it is first mentioned', { term: 'quorum' }, 'counting:quorum'],
+  ['a subheading', { term: 'runoff' }, 'ties:runoff'],
+  ['where it is bold, even if a synonym is bold earlier', { term: 'ballot', also: ['vote'] }, 'ties:ballot'],
+  ['where a synonym is bold', { term: 'poll', also: ['vote'] }, 'elections:vote'],
+  ['the section of its first mention if it is never bold', { term: 'majority' }, 'counting'],
   ['nothing if it is only part of a word', { term: 'NAT' }, undefined],
 ])('a term links to %s', (_, entry, anchor) => {
   const found = findExplanations({ glossary: [{ ...entry, meaning: '' }], claims: [] }, sections)
