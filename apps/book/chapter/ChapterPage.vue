@@ -5,8 +5,11 @@ import { defineAsyncComponent, onMounted, ref, watch } from 'vue'
 import { chapters } from 'virtual:course'
 import { moduleAddress } from '../addresses.ts'
 import EnlargedFigure from '../EnlargedFigure.vue'
+import type { OutlineSection } from '../outline.ts'
 import { isPrinting } from '../printing.ts'
+import { placeIn } from '../progress/progress.ts'
 import { strings } from '../strings.ts'
+import { useFigureKeys } from './use-figure-keys.ts'
 import { useReadingPlace } from './use-reading-place.ts'
 import { useReadingProgress } from './use-reading-progress.ts'
 import '../pictures.css'
@@ -27,6 +30,14 @@ const { number, outline, minutes, question } = chapters[index]!
 const article = ref<HTMLElement>()
 useReadingPlace(article, id)
 useReadingProgress(id, outline)
+useFigureKeys(article)
+
+/** Where the reader stopped on an earlier visit. The progress isn't available until the page has mounted. */
+const stoppedAt = ref<OutlineSection>()
+watch(isMounted, () => {
+  const place = placeIn({ id, outline })
+  if (location.hash === '' && place?.anchor !== outline[0]!.anchor) stoppedAt.value = place
+})
 
 /** Collapsed details wouldn't be printed, so we expand them for printing and collapse them again afterward. */
 let expanded: readonly HTMLDetailsElement[] = []
@@ -48,6 +59,7 @@ onMounted(() =>
       <p>{{ number ? strings.chapter(number) : strings.essay }} · {{ strings.minutes(minutes) }}</p>
       <p v-if="number" class="question">{{ question }}</p>
       <p class="without-script">{{ strings.stillsOnly }}</p>
+      <a v-if="stoppedAt" class="button" :href="`#${stoppedAt.anchor}`">{{ strings.resume(stoppedAt.title) }}</a>
       <nav class="contents" :aria-label="strings.contents">
         <details>
           <summary>{{ strings.contents }}</summary>

@@ -1,7 +1,7 @@
 /** Exports and imports the progress file, which holds a reader's progress in the book and their work in the labs. */
 import { workStore } from '../../../ui/labs/code/work-store.ts'
 import { haveSameText, mergeWork, parseWork } from '../../../ui/labs/code/work.ts'
-import { progress, readProgress, saveProgress } from './progress.ts'
+import { placesOf, progress, readProgress, saveProgress } from './progress.ts'
 import { strings } from '../strings.ts'
 
 const formatVersion = 1
@@ -28,6 +28,7 @@ export function importRecord(text: string): readonly string[] {
   const { at: _at, visitedAt: _visitedAt, ...withoutPlace } = saved
   const isSaved = saveProgress({
     ...(isPlaceNewer ? saved : withoutPlace),
+    places: { ...placesOf(saved), ...(!isPlaceNewer && placesOf(local)) },
     answers: { ...saved.answers, ...local.answers },
   })
   const labMessages = Object.entries(labs ?? {}).flatMap(([lab, work]) => importLab(lab, work) ?? [])

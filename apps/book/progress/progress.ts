@@ -1,13 +1,15 @@
 import { shallowReactive } from 'vue'
 import { mergeCounts } from '../../../ui/labs/code/work.ts'
-import { sectionsRead, type ChapterSummary } from '../outline.ts'
+import { findSection, sectionsRead, type ChapterSummary, type OutlineSection } from '../outline.ts'
 
 /** A reader's progress through the book. Every field is part of the stored format. */
 export interface Progress {
-  /** The section that the reader visited last. Reading progress 1 may identify it by `number` alone. */
+  /** The section that Continue offers. Reading progress 1 may identify it by `number` alone. */
   readonly at?: { readonly module: string; readonly number: number; readonly title: string; readonly anchor?: string }
   /** When the reader last visited a section, in milliseconds since the epoch. Optional in reading progress 1. */
   readonly visitedAt?: number
+  /** Where the reader stopped in each chapter, as a link's fragment. Optional in reading progress 1. */
+  readonly places?: { readonly [chapter: string]: string }
   /** The furthest numbered section that the reader reached in each module. See `sectionsRead` in outline.ts. */
   readonly read: { readonly [module: string]: number }
   /** The sections that the reader has read, as `chapter#anchor`. */
@@ -70,12 +72,25 @@ export function countRead({ id, module, outline }: ChapterSummary): number {
   return sectionsRead(outline, anchors, read[module]).length
 }
 
+/** Returns the section at which the reader stopped in a chapter, if the chapter still has it. */
+export function placeIn({ id, outline }: Pick<ChapterSummary, 'id' | 'outline'>): OutlineSection | undefined {
+  const fragment = placesOf(progress.now)[id]
+  const found = fragment === undefined ? undefined : findSection([{ id, module: id, outline }], id, fragment)
+  return outline.find(({ anchor }) => anchor === found?.anchor)
+}
+
+/** Includes `at`, because progress without `places` has its only place there. */
+export function placesOf({ at, places }: Progress): NonNullable<Progress['places']> {
+  return { ...places, ...(at && { [at.module]: at.anchor ?? String(at.number) }) }
+}
+
 /** Extracts the valid parts of a value that came from storage or from a file. */
 export function readProgress(value: unknown): Progress {
-  const { at, visitedAt, read, answers, sections, revealed } = (value ?? {}) as Partial<Progress>
+  const { at, visitedAt, places, read, answers, sections, revealed } = (value ?? {}) as Partial<Progress>
   return {
     ...(typeof at?.module === 'string' && Number.isInteger(at.number) && typeof at.title === 'string' ? { at } : {}),
     ...(typeof visitedAt === 'number' && { visitedAt }),
+    ...(places && { places: Object.fromEntries(Object.entries(places).filter((entry) => isString(entry[1]))) }),
     ...(Array.isArray(sections) && { sections: sections.filter(isString) }),
     ...(Array.isArray(revealed) && { revealed: revealed.filter(isString) }),
     read: numbersIn(read),
@@ -96,6 +111,7 @@ function merge(older: Progress, newer: Partial<Progress>): Progress {
     ...older,
     ...newer,
     read: mergeCounts(older.read, newer.read ?? {}),
+    ...(newer.places && { places: { ...placesOf(older), ...newer.places } }),
     ...(newer.sections && { sections: union(older.sections, newer.sections) }),
     ...(newer.revealed && { revealed: union(older.revealed, newer.revealed) }),
     answers: { ...older.answers, ...newer.answers },

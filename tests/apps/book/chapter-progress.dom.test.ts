@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest'
+import { readLastPlace } from '../../../ui/page/last-place.ts'
 import { mountComposable, pass, stopTime } from '../../ui/support/page.ts'
 
 /** Each section takes at least 10 seconds to read. */
@@ -10,22 +11,25 @@ const outline = ['a', 'b', 'c'].map((anchor, i) => ({
   aliases: [`old#${anchor}`],
 }))
 
-async function openTab(stored: object = {}) {
+async function openTab(stored: object = {}, hash = '') {
   stopTime()
+  location.href = `http://localhost/read/m/${hash}`
   localStorage.setItem('peerlab.read', JSON.stringify(stored))
   vi.resetModules()
-  const { countRead, progress } = await import('../../../apps/book/progress/progress.ts')
+  const { countRead, placeIn, progress } = await import('../../../apps/book/progress/progress.ts')
   const { useReadingProgress } = await import('../../../apps/book/chapter/use-reading-progress.ts')
   document.body.innerHTML = outline.map(({ anchor }) => `<section id="${anchor}"></section>`).join('')
   /** Each section is two screens tall. */
   async function stayAt(screens: number, seconds: number): Promise<void> {
+    vi.stubGlobal('scrollY', screens * innerHeight)
     for (const [i, section] of [...document.querySelectorAll('section')].entries())
       section.getBoundingClientRect = () => new DOMRect(0, (2 * i - screens) * innerHeight, 1, 2 * innerHeight)
     await pass(1000 * seconds)
   }
   mountComposable(() => useReadingProgress('m', outline))
   const file = await import('../../../apps/book/progress/progress-file.ts')
-  return { stayAt, progress, countRead: () => countRead({ id: 'm', module: 'm', outline }), ...file }
+  const placeOf = (id: string) => placeIn({ id, outline })?.anchor
+  return { stayAt, progress, placeOf, countRead: () => countRead({ id: 'm', module: 'm', outline }), ...file }
 }
 
 test("scrolling past a chapter's sections moves the bookmark but doesn't count them as read", async () => {
@@ -59,4 +63,54 @@ test.each([
   const { importRecord, countRead } = await openTab({ sections: ['m#c'], at: { module: 'm', number: 1, title: 'a' } })
   importRecord(JSON.stringify({ peerlab: 1, read, labs: {} }))
   expect(countRead()).toBe(count)
+})
+
+const inOther = { at: { module: 'other', number: 11, title: 'b', anchor: 'b' }, read: {}, answers: {} }
+
+test.each([
+  ['a quick scroll through it', '', [0, 2, 4], 5],
+  ['a long look at one linked spot', '#b:term', [2], 300],
+])('Continue stays in another chapter after %s', async (_, hash, stops, seconds) => {
+  const { stayAt, progress } = await openTab(inOther, hash)
+  for (const screens of stops) await stayAt(screens, seconds)
+  expect(progress.now.at).toEqual(inOther.at)
+  expect(readLastPlace()).toBeUndefined()
+})
+
+test('a short visit gives the chapter a place of its own', async () => {
+  const { stayAt, placeOf } = await openTab(inOther)
+  for (const screens of [0, 4]) await stayAt(screens, 2)
+  expect([placeOf('m'), placeOf('other')]).toEqual(['c', 'b'])
+})
+
+test.each([
+  ['an anchor', inOther.at],
+  ['only a number', { module: 'other', number: 11, title: 'b' }],
+])('reading a chapter moves Continue, and keeps a place that an earlier release stored with %s', async (_, at) => {
+  const earlier = { read: { other: 11 }, sections: ['other#a'], revealed: ['p'], answers: { q: 1 } }
+  const { stayAt, placeOf } = await openTab({ ...earlier, at }, '#a')
+  for (const screens of [0, 2]) await stayAt(screens, 30)
+  expect(readLastPlace()?.path).toBe('read/m/#b')
+  expect(placeOf('other')).toBe('b')
+  expect(JSON.parse(localStorage.getItem('peerlab.read')!)).toMatchObject({
+    ...earlier,
+    sections: ['other#a', 'm#a'],
+    at: { module: 'm' },
+  })
+})
+
+test.each([
+  ['at its top', '', 0, 'b'],
+  ['at a term', '#c:term', 4, 'b'],
+  ['with Continue, and moving on', '#b', 4, 'c'],
+])('the bookmark moves only if the reader goes on from it (opened %s)', async (_, hash, screens, anchor) => {
+  const { stayAt, progress } = await openTab({ at: { ...inOther.at, module: 'm' } }, hash)
+  await stayAt(screens, 5)
+  expect(progress.now.at?.anchor).toBe(anchor)
+})
+
+test('importing an older progress file adds places only for the chapters that have none', async () => {
+  const { importRecord, placeOf } = await openTab({ ...inOther, visitedAt: 2 })
+  importRecord(JSON.stringify({ peerlab: 1, read: { visitedAt: 1, places: { other: 'a', m: 'c' } } }))
+  expect([placeOf('m'), placeOf('other')]).toEqual(['c', 'b'])
 })

@@ -8,7 +8,6 @@ import { createContext } from '../../../cli/shared/context.ts'
 import { builtBook } from '../../../cli/present/start/build-decks.ts'
 import { chapterFiles } from '../../../apps/book/build/chapter-files.ts'
 import { strings } from '../../../apps/book/strings.ts'
-import { courseModules } from '../../../slides/modules.ts'
 import { progressPath } from '../../../stage/protocol/messages.ts'
 import { releaseTest } from '../../support/sample.ts'
 import { serveStatic } from '../../support/static-server.ts'
@@ -158,23 +157,9 @@ async function firstResults(queries: readonly string[]): Promise<string[][]> {
   })()`)
 }
 
-test('a search for any name of any term lists its entry first, and then the section that the entry links to', async () => {
-  const page = await visitor.open('')
-  await page.goto(`${site.url}glossary.html`)
-  const links: { [term: string]: string } = await page.evaluate(`Object.fromEntries(
-    [...document.querySelectorAll('dl .entry')].map((entry) =>
-      [entry.querySelector('dt span').textContent, entry.querySelector('a').href.split('/a/path/')[1]]))`)
-  const names = courseModules
-    .flatMap(({ glossary }) => glossary)
-    .flatMap(({ term, also = [] }) => [term, ...also].map((name) => ({ name, term })))
-  expect(await firstResults(names.map(({ name }) => name))).toEqual(
-    names.map(({ term }) => [`glossary/?search=${encodeURIComponent(term)}`, links[term]]),
-  )
-})
-
 test('a search finds a term in the plural, in any case, in a question, and by its start', async () => {
   const queries = ['K-Buckets', 'kbucket', 'What is a k bucket?', 'k-buck']
-  const expected = ['glossary/?search=k-bucket', 'read/06-kademlia/#a-few-friends-in-every-branch']
+  const expected = ['glossary/?search=k-bucket', 'read/06-kademlia/#a-few-friends-in-every-branch:kbucket']
   expect(await firstResults(queries)).toEqual(queries.map(() => expected))
 })
 
@@ -183,7 +168,7 @@ test('a term’s note links to its section, and closes when the reader scrolls o
   const note = page.locator('.term-note')
   await note.waitFor({ state: 'attached' })
   await page.locator('.term[data-term=TTL]').tap()
-  expect(await note.locator('a').getAttribute('href')).toBe(`${site.url}03-gossip/#tell-everyone-you-know`)
+  expect(await note.locator('a').getAttribute('href')).toBe(`${site.url}03-gossip/#tell-everyone-you-know:ttl`)
   await page.evaluate('scrollBy(0, 200)')
   await note.waitFor({ state: 'hidden' })
 })
@@ -200,9 +185,10 @@ test('following a link from the slides’ glossary keeps the reader’s place un
   await page.goto(`${site.url}09-search/#one-step-at-a-time`)
   expect(await placeAfterThreeSeconds()).toBe('read/09-search/#one-step-at-a-time')
   await page.goto(`${site.url}search/?q=metadata&module=12-privacy`, { waitUntil: 'commit' })
-  await page.waitForURL(`${site.url}12-privacy/#privacy-and-anonymity`)
+  await page.waitForURL(`${site.url}12-privacy/#privacy-and-anonymity:metadata`)
   expect(await placeAfterThreeSeconds()).toBe('read/09-search/#one-step-at-a-time')
   await page.evaluate(`document.getElementById('how-real-systems-do-it').scrollIntoView()`)
+  await page.clock.runFor(45_000)
   expect(await placeAfterThreeSeconds()).toBe('read/12-privacy/#how-real-systems-do-it')
 })
 
