@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowRef, watch } from 'vue'
 import { explanations } from 'virtual:explanations'
+import { useReturnToLink } from '../../ui/page/use-return-to-link.ts'
 import { siteAddress } from './addresses.ts'
 import { courseEntries, loadManualEntries, type SearchEntry } from './search-entries.ts'
 import { createSearch } from './search-index.ts'
@@ -15,7 +16,7 @@ const explanation = explanations[searchParams.get('module') ?? '']?.[query.value
 if (explanation?.path !== undefined) location.replace(siteAddress(explanation.path))
 const isFromManual = searchParams.get('from') === 'manual'
 const manual = shallowRef<readonly SearchEntry[] | 'loading' | 'failed'>('loading')
-loadManualEntries().then(
+const manualLoaded = loadManualEntries().then(
   (entries) => (manual.value = entries),
   () => (manual.value = 'failed'),
 )
@@ -39,6 +40,8 @@ watch(query, (text) =>
     text === '' ? '.' : `?q=${encodeURIComponent(text)}${isFromManual ? '&from=manual' : ''}`,
   ),
 )
+const list = ref<HTMLElement>()
+useReturnToLink(list, manualLoaded)
 onMounted(() => input.value!.focus())
 </script>
 
@@ -48,7 +51,7 @@ onMounted(() => input.value!.focus())
     <input ref="input" v-model="query" type="search" :aria-label="strings.search.title" />
     <p role="status">{{ status }}</p>
     <p v-if="manual === 'failed'" role="alert">{{ strings.search.noManual }}</p>
-    <ul>
+    <ul ref="list">
       <li v-for="{ name, about, path, excerpt } of results" :key="path + name">
         <a :href="siteAddress(path)">{{ name }}</a> <span class="soft">{{ about }}</span>
         <p>{{ excerpt }}</p>

@@ -4,6 +4,7 @@ import { computed, ref, resolveComponent } from 'vue'
 import { withoutRegionMarkers } from '../../../course/decks/excerpts.ts'
 import { systems } from '../../../course/field-guide/index.ts'
 import { linkToRun, matchesSearch, type System } from '../../../course/field-guide/system.ts'
+import { mentions } from '../../term-names.ts'
 import { strings } from '../strings.ts'
 import LookupPage from './LookupPage.vue'
 
@@ -25,7 +26,20 @@ const sampleAt = (path: string): string =>
   withoutRegionMarkers(Object.entries(samples).find(([key]) => path.endsWith(key.replaceAll('../', '')))?.[1] ?? '')
 
 const searchText = ref('')
-const matchingSystems = computed(() => systems.filter((system) => matchesSearch(system, searchText.value)))
+const matchingSystems = computed(() =>
+  systems.filter((system) => matchesSearch(system, searchText.value)).sort((a, b) => rankOf(a) - rankOf(b)),
+)
+
+/** The closer the query is to a system's name, the earlier it comes. A match in the description comes last. */
+function rankOf({ name }: System): number {
+  const query = searchText.value.trim().toLowerCase()
+  return [
+    mentions(name, query),
+    name.toLowerCase().startsWith(query),
+    name.toLowerCase().includes(query),
+    true,
+  ].indexOf(true)
+}
 
 const factsOf = ({ finds, moves, center, taught, status }: System) => [
   [strings.systems.finds, finds],

@@ -1,7 +1,8 @@
 <!-- The layout of a reference page: a title, a search field, and a list of entries. -->
 <script setup lang="ts">
-import { onMounted } from 'vue'
+import { onMounted, ref, watch } from 'vue'
 import SiteMenu from '../../../ui/page/SiteMenu.vue'
+import { useReturnToLink } from '../../../ui/page/use-return-to-link.ts'
 import { usePageTitle } from './use-page-title.ts'
 
 const {
@@ -21,11 +22,19 @@ const {
 usePageTitle(title)
 
 const searchText = defineModel<string>({ required: true })
-onMounted(() => (searchText.value = typeof initialSearch === 'string' ? initialSearch : ''))
+onMounted(() => {
+  const saved: unknown = history.state?.search ?? initialSearch
+  searchText.value = typeof saved === 'string' ? saved : ''
+})
+// The history entry keeps the text for the Back button. It also holds the state of the slides' router.
+watch(searchText, (search) => history.replaceState({ ...history.state, search }, ''))
+
+const page = ref<HTMLElement>()
+useReturnToLink(page)
 </script>
 
 <template>
-  <main class="lookup" @keydown.stop>
+  <main ref="page" class="lookup" @keydown.stop>
     <SiteMenu :root="root" :here="here" />
     <header>
       <h1>{{ title }}</h1>

@@ -6,8 +6,9 @@ import { settle } from '../../ui/support/page.ts'
 
 const entryOf = (name: string) => ({ name, about: '', path: name, text: 'A zebra & a yak.' })
 
-async function open(query: string) {
+async function open(query: string, state: unknown = null) {
   location.href = `http://localhost/read/search/${query}`
+  history.replaceState(state, '')
   const manual = Promise.withResolvers<Response>()
   vi.stubGlobal('fetch', () => manual.promise)
   mockModules({ 'virtual:search': { entries: [entryOf('Chapter')] }, 'virtual:explanations': { explanations: {} } })
@@ -46,4 +47,17 @@ test('the search page focuses its input field and keeps the URL in sync with the
   expect(document.activeElement).toBe(page.get('input').element)
   await page.get('input').setValue('zebra & yak')
   expect(replaceState).toHaveBeenLastCalledWith(null, '', '?q=zebra%20%26%20yak')
+})
+
+test('after Back, the result that the reader followed has the focus', async () => {
+  for (const isBack of [false, true]) {
+    const { page, manual } = await open('?q=zebra', isBack ? history.state : null)
+    manual.resolve(Response.json([entryOf('Manual')]))
+    await settle()
+    const link = page.findAll('li a')[1].element
+    expect(document.activeElement === link).toBe(isBack)
+    link.addEventListener('click', (event) => event.preventDefault())
+    link.click()
+    page.unmount()
+  }
 })

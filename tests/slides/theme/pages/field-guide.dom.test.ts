@@ -1,8 +1,10 @@
 import { mount, RouterLinkStub } from '@vue/test-utils'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { systems } from '../../../../course/field-guide/index.ts'
 import { strings } from '../../../../slides/theme/strings.ts'
 import { settle } from '../../../ui/support/page.ts'
+
+beforeEach(() => history.replaceState(null, ''))
 
 async function open(attrs: object) {
   const { default: FieldGuide } = await import('../../../../slides/theme/pages/FieldGuide.vue')
@@ -27,4 +29,12 @@ test('the field guide shows the code sample for every system that has one', asyn
 
 test('the field guide hides the region markers of a sample that a slide also quotes', async () => {
   expect((await open({})).text()).not.toMatch(/#(?:end)?region/)
+})
+
+test("a search for a system's name lists that system first", async () => {
+  const page = await open({})
+  for (const { name } of systems) {
+    await page.get('input').setValue(name)
+    expect.soft(page.get('h3').text()).toBe(name)
+  }
 })

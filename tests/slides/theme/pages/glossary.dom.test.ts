@@ -1,5 +1,5 @@
 import { mount } from '@vue/test-utils'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { strings } from '../../../../slides/theme/strings.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
 import { settle } from '../../../ui/support/page.ts'
@@ -19,6 +19,8 @@ const claims = [
     sources: [],
   },
 ]
+
+beforeEach(() => history.replaceState(null, ''))
 
 async function open(attrs: object) {
   mockSlidev()
@@ -60,4 +62,14 @@ test('links each entry to its section, and an entry without one to nothing', asy
 test("among the slides, asks the book's search page for each entry's section", async () => {
   const { page } = await open({})
   expect(linksOf(page)).toEqual(['fanout', 'TTL', 'Gossip+is+free'].map((q) => `./read/search/?q=${q}&module=gossip`))
+})
+
+test('restores the filter when the reader comes back, and keeps the rest of the history entry', async () => {
+  history.replaceState({ position: 3 }, '')
+  const { page } = await open({ initialSearch: 'TTL' })
+  await page.get('input').setValue('peers')
+  page.unmount()
+  const { terms } = await open({ initialSearch: 'TTL' })
+  expect(terms()).toEqual(['fanout'])
+  expect(history.state.position).toBe(3)
 })
