@@ -3,6 +3,7 @@
 import { toRef } from 'vue'
 import type { DrawnRun } from '../../recording/drawn-run.ts'
 import DrawingEditor from './DrawingEditor.vue'
+import { strings } from './strings.ts'
 import { useEditor } from './use-editor.ts'
 
 const props = defineProps<{ run: DrawnRun; isActive: boolean }>()
@@ -10,5 +11,15 @@ const editor = useEditor(props.run, toRef(props, 'isActive'))
 </script>
 
 <template>
-  <DrawingEditor :editor="editor" is-figure />
+  <DrawingEditor :editor="editor" is-figure>
+    <button type="button" class="quiet start-over" @click="editor.startOver">{{ strings.startOver }}</button>
+  </DrawingEditor>
 </template>
+
+<style scoped>
+.start-over {
+  flex: none;
+  margin-left: auto;
+  text-decoration: underline;
+}
+</style>

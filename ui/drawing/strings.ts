@@ -35,6 +35,7 @@ export const strings = {
     random: 'Random graph',
   },
   undo: 'Undo',
+  startOver: 'Start over',
   tidy: 'Tidy',
   edits: {
     added: (name: string) => `Added ${name}.`,
@@ -46,6 +47,7 @@ export const strings = {
     restarted: (name: string) => `Brought ${name} back.`,
     published: (name: string) => `Published from ${name}.`,
     tooMany: (limit: number, noun: string) => `A drawing can have at most ${limit} ${noun}.`,
+    startedOver: 'Started over.',
     undone: 'Undid the last edit.',
     restored: (label: string) => `Restored ${label}.`,
   },

@@ -32,7 +32,8 @@ export function useEditor(initial: DrawnRun, isActive = ref(true), initialPuzzle
   const step = computed(() => steps.value.at(-1)!)
   const run = computed(() => step.value.run)
   const player = useDrawnRun(run, isActive)
-  const tool = ref<Tool>(initialPuzzle?.tool ?? 'crash')
+  const firstTool = initialPuzzle?.tool ?? 'crash'
+  const tool = ref<Tool>(firstTool)
   /** What the last action did, for screen readers. */
   const note = ref('')
   /** A message that replaces the tool's hint until the next action. */
@@ -74,6 +75,14 @@ export function useEditor(initial: DrawnRun, isActive = ref(true), initialPuzzle
     allTries.value = index < 0 ? [...tries.value, latest].slice(-maxTries) : tries.value.with(index, latest)
   })
 
+  function startOver(): void {
+    steps.value = [firstStep(initial, '', initialPuzzle)]
+    allTries.value = []
+    tool.value = firstTool
+    note.value = strings.edits.startedOver
+    notice.value = undefined
+  }
+
   return {
     step,
     run,
@@ -87,6 +96,7 @@ export function useEditor(initial: DrawnRun, isActive = ref(true), initialPuzzle
     apply,
     open,
     undo,
+    startOver,
     restore: ({ step: tried, label }: Try) => push({ ...tried, note: strings.edits.restored(label) }),
     leavePuzzle: () => push({ ...step.value, puzzle: undefined, note: '' }),
   }

@@ -1,7 +1,7 @@
 /** Makes random edits with the keyboard and the pointer, and compares the editor with a model after each one. */
 import { mount } from '@vue/test-utils'
 import { expect, test } from 'vitest'
-import { h, ref } from 'vue'
+import { ref } from 'vue'
 import { defaultFanout, drawnProtocols, readDrawnRun } from '../../../recording/drawn-run.ts'
 import { record } from '../../../recording/record.ts'
 import { fromPaths } from '../../../ui/drawing/presets.ts'
@@ -33,11 +33,15 @@ async function useTool(tool, ...nodes) {
   for (const node of nodes) await press(node, 'Enter')
 }
 
-/** Each step but the first three gets two random nodes, which may be the same one. */
+/** Each step but the first four gets two random nodes, which may be the same one. */
 const steps = {
   async undo() {
     await click(page, 'Undo')
     if (history.length > 1) history.pop()
+  },
+  async startOver() {
+    await click(page, 'Start over')
+    history = [start]
   },
   async add() {
     const { nodes, publisher } = current()
@@ -135,19 +139,15 @@ test('after any edits, the drawing is valid, its result is current, its link rou
     '/ui/labs/code/browser-runs.ts': {},
     '/ui/drawing/use-surface.ts': { useSurface },
   })
-  const { useEditor } = await import('../../../ui/drawing/use-editor.ts')
   const { default: DrawingEditor } = await import('../../../ui/drawing/DrawingEditor.vue')
+  const { default: DrawingFigure } = await import('../../../ui/drawing/DrawingFigure.vue')
   const names = [...Object.keys(steps), 'undo']
   const actions = fc.array(fc.tuple(fc.constantFrom(...names), fc.nat(9), fc.nat(9)), { maxLength: 20, size: 'max' })
 
   const property = fc.property(actions, async (chosen) => {
     history = [start]
-    page = mount({
-      setup() {
-        editor = useEditor(start, ref(false))
-        return () => h(DrawingEditor, { editor, isFigure: true })
-      },
-    })
+    page = mount(DrawingFigure, { props: { run: start, isActive: false } })
+    editor = page.getComponent(DrawingEditor).props('editor')
     page.get('.paper').element.setPointerCapture = () => {}
     for (const [name, ...indexes] of chosen) {
       const { nodes } = current()
