@@ -152,6 +152,8 @@ function layOutWall(network: NatNetwork, owner: Name, isNarrow: boolean) {
   /** Returns the outer edge of the cell that handles this source, or bare wall if the port has no mapping. */
   function gate(port: number | undefined, remote: Name | undefined, remotePort: number): Point {
     const { cells = [] } = mappings.find((each) => each.port === port) ?? {}
+    // A wide picture may have no room below its mappings, so the packet hits the wall above them.
+    if (!isNarrow && port !== undefined && cells.length === 0 && mappings.length > 0) return point(face, 54)
     const { x, y, width } = cells.find(
       ({ guest }) => !guest || ((guest.name ?? remote) === remote && (guest.port ?? remotePort) === remotePort),
     ) ?? { ...cornerOf(mappings.length, 0), width: 94 }

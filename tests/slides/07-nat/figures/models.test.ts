@@ -56,3 +56,17 @@ test('two packets that are dropped at the same spot share a label', () => {
   const { buttons } = lessons.filtering
   expect(layOutNetwork(play('filtering', buttons, 'symmetric'), buttons, true).drops).toHaveLength(1)
 })
+
+test.each(Object.entries(lessons))('in %s, a drop’s label stays in the picture when two packets cross', (_, lesson) => {
+  const { types, timeout, opening, buttons } = lesson
+  const pairs = buttons.flatMap((first) => buttons.map((second) => [first, second]))
+  for (const moves of pairs) {
+    const network = new NatNetwork(types, timeout).replay(opening)
+    for (const move of moves) network.send(move)
+    network.advance(5000)
+    for (const isNarrow of [false, true]) {
+      const { drops, picture } = layOutNetwork(network, buttons, isNarrow)
+      expect(drops.filter(({ label }) => label.x > picture.width || label.y > picture.height)).toEqual([])
+    }
+  }
+})
