@@ -49,6 +49,16 @@ function labelYOf({ x, y }: { readonly x: number; readonly y: number }): number 
   return Math.max(y + 40, ...nearby.map((target) => target.y + 66))
 }
 
+/** Half the width of a label without its ID. */
+const labelMargin = 36
+/** A narrow map has no room for IDs, which would cover the neighboring regions. */
+const showsIds = computed(() => size.value.width > 500)
+
+function labelXOf({ x }: { readonly x: number }): number {
+  const left = 0.15 * size.value.width
+  return Math.max(left + labelMargin, Math.min(left + size.value.width - labelMargin, x))
+}
+
 const queries = computed(() => {
   const { regions = [] } = data.value!
   const from = you.value
@@ -62,6 +72,7 @@ const queries = computed(() => {
       arc: `M${from.x} ${from.y}Q${(from.x + to.x) / 2} ${Math.min(from.y, to.y) - 0.3 * Math.abs(to.x - from.x)} ${to.x} ${to.y}`,
       share: answered === null ? 1 : Math.min(1, (2 * (player.playhead.value - sent)) / (answered - sent)),
       lines: hasAnswered && isLast ? [`hop ${hops}`, `${Math.round(answered! - sent)} ms`] : [],
+      labelX: labelXOf(to),
       labelY: labelYOf(to),
     }
   })
@@ -81,13 +92,21 @@ const queries = computed(() => {
       :aria-label="`A lookup on a world map. ${queries.flatMap(({ lines }) => lines).join(', ')}`"
     >
       <path class="area" :d="land" />
-      <g v-for="({ to, id, arc, share, lines, labelY }, i) of queries" :key="i">
+      <g v-for="({ to, arc, share }, i) of queries" :key="i">
         <path class="attack" :d="arc" pathLength="1" :stroke-dasharray="`${share} 1`" />
         <FigureNode v-bind="to" tone="second" :r="8" />
-        <text v-for="(line, row) of lines" :key="row" class="bold-text fill-bad" :x="to.x" :y="labelY + 26 * row">
+      </g>
+      <g v-for="({ id, lines, labelX, labelY }, i) of queries" :key="i">
+        <text
+          v-for="(line, row) of lines"
+          :key="row"
+          class="bold-text fill-bad halo-text"
+          :x="labelX"
+          :y="labelY + 26 * row"
+        >
           {{ line }}
         </text>
-        <text v-if="lines.length > 0" :x="to.x" :y="labelY + 54">
+        <text v-if="showsIds && lines.length > 0" :x="labelX" :y="labelY + 54">
           ID <tspan class="of-good" text-decoration="underline">{{ id.match }}</tspan
           ><tspan class="soft-text">{{ id.rest }}</tspan>
         </text>

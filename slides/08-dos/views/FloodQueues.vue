@@ -37,13 +37,14 @@ const disguises: { readonly [source: string]: string } = {
 
 /** A longer queue is sampled. */
 const maxSlots = 20
+const minWidth = 540
 
 const box = ref<HTMLElement>()
 const boxSize = useSize(box)
 /** The picture shrinks in a box that's too small for its labels. */
 const size = computed(() => {
   const { width, height } = boxSize.value
-  const scale = Math.min(1, width / 540, height / 320)
+  const scale = Math.min(1, width / minWidth, height / 320)
   return scale > 0 ? { width: width / scale, height: height / scale } : {}
 })
 
@@ -66,9 +67,12 @@ const scene = computed((): Scene | undefined => {
   )
   const source = flooders > 0 && valueOf(player, 'attack') === 'flood' ? String(valueOf(player, 'source')) : 'own'
   const hasOwnBuckets = server.limit === 'per-peer' && source !== 'honest'
+  // An embed uses the system's font, in which the full labels may not fit beside the node.
+  const isNarrow = boxSize.value.width > 0 && boxSize.value.width < minWidth
+  const attackers = isNarrow ? 'attackers' : formatCount(flooders, 'attacker')
   const lane = (who: 'honest' | 'flood', name: string): Lane => ({
     name,
-    note: `${formatCount(asked[who], 'request')}/s`,
+    note: `${isNarrow ? asked[who] : formatCount(asked[who], 'request')}/s`,
     tone: who === 'honest' ? 'good' : flooders > 0 ? 'bad' : 'idle',
     bucket: who === 'flood' && hasOwnBuckets ? 1 : 0,
     offered: asked[who] / fullRate,
@@ -90,8 +94,8 @@ const scene = computed((): Scene | undefined => {
     ...size.value,
     label: describeView(asked, served, server.queue.length),
     lanes: [
-      lane('honest', 'honest peers'),
-      lane('flood', ((size.value.width ?? 0) > 700 && disguises[source]) || formatCount(flooders, 'attacker')),
+      lane('honest', isNarrow ? 'honest' : 'honest peers'),
+      lane('flood', ((size.value.width ?? 0) > 700 && disguises[source]) || attackers),
     ],
     buckets,
     ...(showsQueue && { queue: { label: queueLabel, slots } }),

@@ -91,3 +91,13 @@ test('without its internals, the node accounts for every request as served or no
       .slice(3),
   ).toEqual(['1 attacker616 requests/s', 'served', '5/s', 'your node', '611/s not served'])
 })
+
+test('in a narrow frame, the senders have short labels, which fit beside the node', async () => {
+  const { page } = await openView(
+    () => import('../../../slides/08-dos/views/FloodQueues.vue'),
+    { scenario: 'flood', seed: 7, parameters: { duration: 4500 } },
+    {},
+    340,
+  )
+  expect(page.findAll('tspan').map((text) => text.text())).toEqual(['honest', '0/s', 'attackers', '0/s'])
+})

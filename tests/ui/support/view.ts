@@ -6,11 +6,16 @@ import { mockSize, mountComposable, pass, settle } from './page.ts'
 import { mockFrames } from './viewport.ts'
 import { pageWithWorkers } from './workers.ts'
 
-/** Mounts a module's view at slide size, with a real player that has finished its first run. */
-export async function openView(load: () => Promise<{ default: Component }>, spec: RunSpec, props: object = {}) {
+/** Mounts a module's view at slide size by default, with a real player that has finished its first run. */
+export async function openView(
+  load: () => Promise<{ default: Component }>,
+  spec: RunSpec,
+  props: object = {},
+  width = 1200,
+) {
   const { workers } = await pageWithWorkers()
   mockFrames()
-  mockSize(1200, 500)
+  mockSize(width, 500)
   const { usePlayer } = await import('../../../ui/player/use-player.ts')
   const { result: player } = mountComposable(() => usePlayer(spec, ref(true)))
   const page = mount((await load()).default, { props: { player, active: true, ...props } })
