@@ -68,7 +68,10 @@ export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>,
   useEventListener('scroll', onScroll, { passive: true })
   useEventListener('beforeunload', save)
   // This also fires when the reader follows a link to another section.
-  useEventListener('popstate', restore)
+  useEventListener('popstate', () => {
+    ;(document.activeElement as HTMLElement | null)?.blur()
+    restore()
+  })
   // A reader who operates a figure expects that figure to stay put, rather than the place that they arrived at.
   useEventListener('click', () => (held = undefined))
   onBeforeUnmount(() => clearTimeout(timer))
