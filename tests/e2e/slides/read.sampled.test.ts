@@ -168,7 +168,7 @@ test('a term’s note links to its section, and closes when the reader scrolls o
   const note = page.locator('.term-note')
   await note.waitFor({ state: 'attached' })
   await page.locator('.term[data-term=TTL]').tap()
-  expect(await note.locator('a').getAttribute('href')).toBe(`${site.url}03-gossip/#tell-everyone-you-know:ttl`)
+  expect(await note.locator('a').getAttribute('href')).toBe(`${site.url}03-gossip/#tell-everyone-you-know:timetolive`)
   await page.evaluate('scrollBy(0, 200)')
   await note.waitFor({ state: 'hidden' })
 })

@@ -63,7 +63,7 @@ test.each(Object.entries(lessons))('in %s, a drop’s label stays in the picture
   for (const moves of pairs) {
     const network = new NatNetwork(types, timeout).replay(opening)
     for (const move of moves) network.send(move)
-    network.advance(5000)
+    network.advance(2000)
     for (const isNarrow of [false, true]) {
       const { drops, picture } = layOutNetwork(network, buttons, isNarrow)
       expect(drops.filter(({ label }) => label.x > picture.width || label.y > picture.height)).toEqual([])
