@@ -3,6 +3,7 @@ import type { Parameter } from '@peerlab/engine'
 import { computed, useId } from 'vue'
 import type { SliderRange } from '../../recording/controls.ts'
 import { formatWithUnit } from '../../recording/demo-steps.ts'
+import { useSlide } from '../page/host.ts'
 import { createSlider } from './slider-scale.ts'
 
 const { name, parameter, value, range } = defineProps<{
@@ -24,12 +25,14 @@ const share = computed(() => {
 
 const displayValue = computed(() => formatWithUnit(parameter, Number(value)))
 
+const { renderContext } = useSlide()
+
 /**
  * Keeps the arrow keys from changing slides. Enter returns focus to the deck. Escape bubbles up to the page,
  * and so do the page keys that clickers send.
  */
 function onKeydown(event: KeyboardEvent): void {
-  if (event.key === 'Enter') (event.target as HTMLElement).blur()
+  if (event.key === 'Enter' && renderContext.value !== 'page') (event.target as HTMLElement).blur()
   if (!['Escape', 'PageDown', 'PageUp'].includes(event.key)) event.stopPropagation()
 }
 </script>

@@ -1,6 +1,6 @@
 <!-- A block that the reader drags along a time axis. The whole row responds, so it's easy to hit. -->
 <script setup lang="ts">
-import { useDrag } from '@peerlab/ui/figures'
+import { onSliderKey, useDrag } from '@peerlab/ui/figures'
 import { seconds, type TimeScale } from '../components/time-scale.ts'
 
 const { scale, max } = defineProps<{ label: string; scale: TimeScale; y: number; max: number }>()
@@ -25,8 +25,7 @@ const drag = useDrag(({ x }) => moveTo(scale.timeAt(x)))
     :aria-valuenow="time"
     :aria-valuetext="seconds(time)"
     v-on="drag"
-    @keydown.left.down.prevent="moveTo(time - stepMs)"
-    @keydown.right.up.prevent="moveTo(time + stepMs)"
+    @keydown="onSliderKey($event, { value: time, min: scale.from, max, step: stepMs }, moveTo)"
   >
     <rect :y="y - 24" width="100%" height="48" fill="transparent" />
     <rect class="fill-special" :x="scale.x(time) - 17" :y="y - 17" width="34" height="34" rx="8" />

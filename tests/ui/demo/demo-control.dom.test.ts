@@ -1,6 +1,7 @@
 import { mount } from '@vue/test-utils'
 import { expect, test, vi } from 'vitest'
 import DemoControl from '../../../ui/demo/DemoControl.vue'
+import { mockSlide } from '../support/host.ts'
 import { pressKey } from '../support/page.ts'
 
 const open = (parameter: object, value: unknown) =>
@@ -38,4 +39,15 @@ test('a demo control stops arrow key presses from changing the slide, but lets E
   pressKey('ArrowRight')
   pressKey('Escape')
   expect(onKey).toHaveBeenCalledExactlyOnceWith('Escape')
+})
+
+test.each([
+  ['returns the focus to the deck on a slide', mockSlide, false],
+  ["keeps a reader's place on a page", () => {}, true],
+])('Enter %s', (_, setUp, keepsFocus) => {
+  setUp()
+  const slider = open({ type: 'integer', min: 1, max: 10 }, 2).get('input').element
+  slider.focus()
+  pressKey('Enter')
+  expect(document.activeElement === slider).toBe(keepsFocus)
 })
