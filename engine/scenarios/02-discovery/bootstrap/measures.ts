@@ -1,3 +1,5 @@
+import type { Address } from '../../../core/address.ts'
+import type { Data } from '../../../core/data.ts'
 import type { EventKind } from '../../../core/event-queue.ts'
 import type { Observer } from '../../../core/observer.ts'
 import type { Simulation } from '../../../core/simulation.ts'
@@ -14,7 +16,14 @@ export class BootstrapMeasures implements Observer {
   readonly #roles: readonly Role[]
   readonly #arrivals: readonly Millis[]
   readonly #links: PeerLinks
-  readonly #connected = new History()
+  readonly #honestCount: number
+  /** The honest nodes whose arrival time hasn't come yet, latest first. */
+  readonly #awaited: number[]
+  readonly #counted = new Set<number>()
+  readonly #connected = new Set<number>()
+  /** The nodes that the current event may have moved into or out of those two sets. */
+  #affected: number[] = []
+  readonly #shares = new History()
   #isStale = false
   #time: Millis = 0
   #time95: Millis | null = null
@@ -28,6 +37,9 @@ export class BootstrapMeasures implements Observer {
     this.#roles = roles
     this.#arrivals = arrivals
     this.#links = links
+    this.#awaited = [...roles.keys()].filter((node) => roles[node] === 'honest')
+    this.#awaited.sort((a, b) => arrivals[b]! - arrivals[a]!)
+    this.#honestCount = this.#awaited.length
   }
 
   /** Returns true once the node's arrival time has passed or it has been restarted. */
@@ -35,14 +47,9 @@ export class BootstrapMeasures implements Observer {
     return this.#simulation.now >= this.#arrivals[node]! || this.#simulation.incarnation(node) > 0
   }
 
-  /** Returns true if the node is connected to another honest node. */
-  isConnected(node: number): boolean {
-    return this.#links.peersOf(node).some((peer) => this.#isCounted(peer))
-  }
-
   /**
-   * Like `isConnected`, but based only on the node's own reports, so views need to redraw a node only after that node's
-   * events.
+   * Returns true if the node reports a peer other than a bootnode or an attacker. Only its own reports matter, so views
+   * need to redraw a node only after that node's events.
    */
   reportsPeers(node: number): boolean {
     return [...this.#links.linksOf(node).keys()].some((peer) => {
@@ -53,8 +60,8 @@ export class BootstrapMeasures implements Observer {
 
   now(): { readonly [name: string]: number | null } {
     this.#recordShare()
-    const nodes = this.#counted()
-    const connected = nodes.filter((node) => this.isConnected(node)).length
+    const nodes = [...this.#counted]
+    const connected = this.#connected.size
     const parts = this.#links.parts((node) => this.#isCounted(node))
     const outgoing = nodes.flatMap((node) =>
       [...this.#links.linksOf(node)].flatMap(([peer, { isOutgoing }]) => (isOutgoing ? [peer] : [])),
@@ -86,35 +93,47 @@ export class BootstrapMeasures implements Observer {
    */
   history(points: number): Curve['points'] {
     this.#recordShare()
-    return this.#connected.points(points, this.#time)
+    return this.#shares.points(points, this.#time)
   }
 
-  onEvent(_number: number, time: Millis, kind: EventKind, _node: number, _peer: number, subject: unknown): void {
+  onEvent(_number: number, time: Millis, kind: EventKind, node: number, _peer: number, subject: unknown): void {
     this.#recordShare()
     this.#time = time
     const isArrival = kind === 'start' || kind === 'restart' || (kind === 'timer' && subject === arrivalTimer)
-    if (isArrival || kind === 'crash') this.#isStale = true
+    const changesNode = isArrival || kind === 'crash'
+    this.#affected = changesNode ? [node, ...this.#links.peersOf(node)] : []
+    if (changesNode) this.#isStale = true
   }
 
-  onReport(_time: Millis, _node: number, event: string): void {
-    if (event === 'connected' || event === 'disconnected') this.#isStale = true
+  onReport(_time: Millis, node: number, event: string, detail: Data | undefined): void {
+    if (event !== 'connected' && event !== 'disconnected') return
+    this.#isStale = true
+    // Lab code can report anything as the peer, but that only yields node -1, which is never counted.
+    const { peer } = (detail ?? {}) as { readonly peer: Address }
+    this.#affected.push(node, this.#simulation.addresses.nodeOf(peer))
   }
 
   /** Records the fraction of connected nodes if the previous event may have changed it. */
   #recordShare(): void {
+    while (this.#awaited.length > 0 && this.#arrivals[this.#awaited.at(-1)!]! <= this.#simulation.now)
+      this.#recount(this.#awaited.pop()!)
+    for (const node of this.#affected) this.#recount(node)
     if (!this.#isStale) return
     this.#isStale = false
-    const nodes = this.#counted()
-    if (nodes.length === 0) return
-    const share = nodes.filter((node) => this.isConnected(node)).length / nodes.length
-    if (share === this.#connected.latest) return
-    this.#connected.note(this.#time, share)
-    const isComplete = nodes.length === this.#roles.filter((role) => role === 'honest').length
+    if (this.#counted.size === 0) return
+    const share = this.#connected.size / this.#counted.size
+    if (share === this.#shares.latest) return
+    this.#shares.note(this.#time, share)
+    const isComplete = this.#counted.size === this.#honestCount
     if (this.#time95 === null && isComplete && share >= 0.95) this.#time95 = this.#time
   }
 
-  #counted(): number[] {
-    return this.#roles.map((_, node) => node).filter((node) => this.#isCounted(node))
+  #recount(node: number): void {
+    this.#counted.delete(node)
+    this.#connected.delete(node)
+    if (!this.#isCounted(node)) return
+    this.#counted.add(node)
+    if (this.#links.peersOf(node).some((peer) => this.#isCounted(peer))) this.#connected.add(node)
   }
 
   #isCounted(node: number): boolean {
