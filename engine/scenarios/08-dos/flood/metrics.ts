@@ -18,6 +18,8 @@ export class FloodMetrics implements Observer {
   readonly #results: { readonly time: Millis; readonly isServed: boolean }[] = []
   /** Arrival times of requests within the window. */
   readonly #arrivals: Millis[] = []
+  /** How many of `#results` were served. */
+  #servedCount = 0
   #refused = 0
   #overloaded = 0
 
@@ -49,13 +51,16 @@ export class FloodMetrics implements Observer {
     const isServed = event === 'served'
     this.served[node] = isServed
     this.#results.push({ time, isServed })
-    while (this.#results[0]!.time <= time - window) this.#results.shift()
+    if (isServed) this.#servedCount++
+    while (this.#results[0]!.time <= time - window) {
+      if (this.#results.shift()!.isServed) this.#servedCount--
+    }
     this.history.push([time, this.#share()!])
   }
 
   #share(): number | null {
     if (this.#results.length === 0) return null
-    return this.#results.filter(({ isServed }) => isServed).length / this.#results.length
+    return this.#servedCount / this.#results.length
   }
 }
 
