@@ -5,13 +5,22 @@ import type { MetricSummary } from './statistics.ts'
 /** How to display a metric. Fractions are shown as percentages, and other values are unscaled. */
 export interface DisplayUnit {
   readonly factor: number
-  /** Empty if the label already names the unit. */
+  /** Empty if the metric's name is its unit. */
   readonly unit: string
 }
 
-export function displayUnitOf({ unit, label }: Pick<Measure, 'unit' | 'label'>): DisplayUnit {
+export function displayUnitOf({ unit, name }: Pick<Measure, 'unit' | 'name'>): DisplayUnit {
   if (unit === 'share') return { factor: 100, unit: '%' }
-  return { factor: 1, unit: unit === label ? '' : unit }
+  return { factor: 1, unit: unit === name ? '' : unit }
+}
+
+/** Starts with the name that tables and flags use, and adds the label if it differs, as in "loss: packet loss". */
+export function plotName({ name, label }: Pick<Measure, 'name' | 'label'>): string {
+  return label === name ? name : `${name}: ${label}`
+}
+
+export function withUnit(text: string, unit: string): string {
+  return unit === '' || text === unit || text.endsWith(`: ${unit}`) ? text : `${text} (${unit})`
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Measure, Scenario } from '@peerlab/engine'
 import { ticks } from 'd3-array'
 import { formatNumber } from '../../shared/format.ts'
 import { isPartial, plotData, type PlotPoint, type PlotData, type Series } from './series.ts'
-import { formatSignificant, displayUnitOf } from './format-numbers.ts'
+import { formatSignificant, displayUnitOf, plotName, withUnit } from './format-numbers.ts'
 import type { RunGroup } from './statistics.ts'
 import { escapeMarkup } from '../../../shared/escape-markup.ts'
 import { element, line, text } from './svg.ts'
@@ -64,7 +64,7 @@ export function svgPlot(
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${total}" viewBox="0 0 ${width} ${total}" ` +
       `font-family="system-ui, sans-serif" font-size="14" fill="#222222" role="img">`,
-    `<title>${escapeMarkup(`${scenario.title}: ${measures.map(({ label }) => label).join(', ')}`)}</title>`,
+    `<title>${escapeMarkup(`${scenario.title}: ${measures.map(({ name }) => name).join(', ')}`)}</title>`,
     element('rect', { width, height: total, fill: '#ffffff' }),
     ...panels,
     ...legend.map((label, i) => legendEntry(label, i, legendTop + i * legendRowHeight)),
@@ -106,17 +106,19 @@ function yRange(values: readonly number[]): [number, number] {
 
 function renderPanel(scenario: Scenario, panel: Panel): string {
   const { measure, data, top } = panel
+  const { name, label } = measure
   const { unit } = displayUnitOf(measure)
   const middle = margin.left + panelWidth / 2
   const bottom = top + margin.top + panelHeight
   const rotated = { transform: `translate(22 ${top + margin.top + panelHeight / 2}) rotate(-90)` }
   return [
-    text(margin.left, top + 34, `${scenario.title}: ${measure.label}`, { 'font-size': 17, 'font-weight': 600 }),
+    text(margin.left, top + 34, `${scenario.title}: ${name}`, { 'font-size': 17, 'font-weight': 600 }),
+    ...(label === name ? [] : [text(margin.left, top + 51, label, { 'font-size': 12, fill: gray })]),
     ...yAxis(panel),
     line([margin.left, bottom], [margin.left + panelWidth, bottom], { stroke: '#222222' }),
     ...xAxis(panel, bottom),
     text(middle, bottom + 66, axisTitle(scenario, data.xParameter), { 'text-anchor': 'middle' }),
-    element('g', rotated, text(0, 0, withUnit(measure.label, unit), { 'text-anchor': 'middle' })),
+    element('g', rotated, text(0, 0, withUnit(name, unit), { 'text-anchor': 'middle' })),
     ...data.series.map(({ points: marks }, i) => renderSeries(panel, marks, i)),
   ].join('\n')
 }
@@ -204,12 +206,7 @@ function styleOf(seriesIndex: number): { readonly color: string; readonly dash: 
 
 function axisTitle({ parameters }: Scenario, name: string): string {
   const parameter = parameters[name]!
-  const label = parameter.label === name ? name : `${name}: ${parameter.label}`
-  return withUnit(label, 'unit' in parameter ? (parameter.unit ?? '') : '')
-}
-
-function withUnit(label: string, unit: string): string {
-  return unit === '' || unit === label ? label : `${label} (${unit})`
+  return withUnit(plotName({ name, label: parameter.label }), 'unit' in parameter ? (parameter.unit ?? '') : '')
 }
 
 function marksOf({ series }: PlotData): PlotPoint[] {

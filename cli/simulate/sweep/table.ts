@@ -66,7 +66,7 @@ function groupColumns(by: readonly string[], groups: readonly RunGroup[]): Colum
 
 function metricColumns(measure: Measure, groups: readonly RunGroup[]): Column[] {
   const { name } = measure
-  const display = displayUnitOf({ ...measure, label: name })
+  const display = displayUnitOf(measure)
   const summaries = groups.map(({ measures }) => measures[name]!)
   const parts = summaries.map((summary) => formatMeanAndMargin(summary, display))
   const [left, right] = [0, 1].map((side) => Math.max(...parts.map((part) => part[side]?.length ?? 0))) as [
@@ -114,7 +114,7 @@ function asSentences({ by, measures }: ReportLayout, groups: readonly RunGroup[]
 
 function describeMetric(measure: Measure, { measures }: RunGroup): string {
   const summary = measures[measure.name]!
-  const display = displayUnitOf({ ...measure, label: measure.name })
+  const display = displayUnitOf(measure)
   const [mean, margin] = formatMeanAndMargin(summary, display)
   const unit = display.unit === '' ? '' : ` ${display.unit}`
   const interval = margin === null ? '' : `, plus or minus ${margin}${unit}`

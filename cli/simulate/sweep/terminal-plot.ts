@@ -2,7 +2,7 @@ import type { Curve, Measure } from '@peerlab/engine'
 import type { Context } from '../../shared/context.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { chartWidth, dottedSymbols, labelWidth, solidSymbols, overlay, plotRows, type Scale } from '../run/chart.ts'
-import { formatSignificant, displayUnitOf } from './format-numbers.ts'
+import { formatSignificant, displayUnitOf, plotName, withUnit } from './format-numbers.ts'
 import { isPartial, type PlotPoint, type PlotData, type Series } from './series.ts'
 
 /** Any more charts would scroll the table off the screen. */
@@ -47,7 +47,7 @@ function renderChart(
     return out.dim(row.slice(0, labelWidth + 2)) + overlay(row, background, out.cyan)
   })
   const { unit } = displayUnitOf(measure)
-  const title = `${measure.label}${unit === '' ? '' : ` (${unit})`}${label === '' ? '' : `, ${label}`}`
+  const title = `${withUnit(plotName(measure), unit)}${label === '' ? '' : `, ${label}`}`
   const partial = marks.filter(isPartial).map((mark) => mark.label)
   return [
     out.bold(title),

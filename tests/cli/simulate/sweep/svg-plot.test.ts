@@ -35,13 +35,19 @@ const lines = (number: number): RunGroup[] =>
     [2, 3].map((fanout) => groupOf({ fanout, loss }, 50 * fanout - 100)),
   ).flat()
 
-test("adds a unit to an axis title only if the label doesn't already name it", () => {
+test('names a metric as the table does, and gives its label as a subtitle', () => {
+  const { texts } = plot(byFanout(0.5, 1), [share])
+  expect(texts('Gossip')[0]!.text).toBe('Gossip: coverage')
+  expect(texts('informed')).toHaveLength(1)
+})
+
+test('adds a unit to an axis title only if it differs from the name', () => {
   const { all } = plot(
     [0, 0.5].map((loss) => groupOf({ loss }, 0.5)),
     [share, count],
   )
   expect(all('text').map(({ text }) => text)).toEqual(
-    expect.arrayContaining(['informed (%)', 'messages', 'loss: packet loss']),
+    expect.arrayContaining(['coverage (%)', 'messages', 'loss: packet loss']),
   )
   expect(plot([1, 2].map((latency) => groupOf({ latency }, 1))).texts('latency')[0]!.text).toMatch(
     /^latency: .+ \(ms\)$/,

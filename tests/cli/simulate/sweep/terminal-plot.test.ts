@@ -46,7 +46,7 @@ test('draws no plot if the parameter is categorical or there is only one data po
 test('the terminal plot draws the first three series, and says how many more there are', () => {
   const lines = draw([0, 1, 2, 3, 4].flatMap((loss) => [1, 2].map((fanout) => groupOf({ fanout, loss }, fanout))))
   expect(lines.filter((line) => line.startsWith('time'))).toEqual(
-    [0, 1, 2].map((loss) => `time to all (ms), loss=${loss}`),
+    [0, 1, 2].map((loss) => `time: time to all (ms), loss=${loss}`),
   )
   expect(lines.slice(-2)).toEqual(['', '2 more series not shown. Use --plot FILE.svg to draw them all.'])
 })
