@@ -64,8 +64,15 @@ export function comparisonChartLines(context: Context, measured: Curve, other: C
   )
 }
 
-/** Returns the part of a curve up to x = `end`. */
-export function cutOff(curve: Curve, end: number): Curve {
+/** Makes the curves stop at the run's end. The measured one keeps its final value, which the summary also shows. */
+export function endingAt({ measured, formula }: Curves, end: number): Curves {
+  return {
+    measured: { ...measured, points: measured.points.map(([x, y]) => [Math.min(x, end), y]) },
+    formula: formula && cutOff(formula, end),
+  }
+}
+
+function cutOff(curve: Curve, end: number): Curve {
   const before = curve.points.filter(([x]) => x < end)
   return before.length === curve.points.length ? curve : { ...curve, points: [...before, [end, valueAt(curve, end)]] }
 }

@@ -2,7 +2,7 @@ import { customTopologyParameters, type Run, type RunSpec } from '@peerlab/engin
 import type { Context } from '../../shared/context.ts'
 import { columns, formatArgument, formatCount, formatMillis, formatNumber } from '../../shared/format.ts'
 import { toCliLink } from '../scenarios/custom-scenario.ts'
-import { chartLines, curvePoints, cutOff } from './chart.ts'
+import { chartLines, curvePoints, endingAt } from './chart.ts'
 import type { TimedRunResult } from './run-result.ts'
 
 interface SummaryOptions {
@@ -26,9 +26,9 @@ export function printSummary(
   out.line()
   printMetrics(context, run, result)
   if (hasOpenTasks) printMissedMilestone(context, run, result)
-  const { measured, formula } = run.world.curves(curvePoints)
-  // The chart spans the longer curve, and we have no measurements after --until.
-  const chart = chartLines(context, { measured, formula: formula && cutOff(formula, until ?? Infinity) })
+  // When no events remain, the clock skips to the time limit, but the run is already over.
+  const end = result.reason === 'idle' ? result.time : run.session.simulation.now
+  const chart = chartLines(context, endingAt(run.world.curves(curvePoints), end))
   if (chart.length > 0) out.line()
   for (const line of chart) out.line(line)
   out.line()

@@ -1,7 +1,7 @@
 /** Tests the terminal chart's axes and how its curves are layered. */
 import type { Curve } from '@peerlab/engine'
 import { expect, test } from 'vitest'
-import { chartLines, comparisonChartLines, overlay } from '../../../../cli/simulate/run/chart.ts'
+import { chartLines, comparisonChartLines, endingAt, overlay } from '../../../../cli/simulate/run/chart.ts'
 import { terminal } from '../../support/terminal.ts'
 
 const curve = (label: string, ...numbers: readonly number[]): Curve => ({
@@ -55,6 +55,12 @@ test.each<[points: readonly number[], end: string]>([
 
 test('extends the time axis until the slower of the two curves levels off', () => {
   expect(plainLines(curve('up', 0, 0, 10, 1, 900, 1), curve('other', 0, 0, 200, 1)).at(-1)).toContain('At 300 ms')
+})
+
+test("ends the time axis with the run, at the measured curve's final value", () => {
+  const curves = { measured: curve('up', 0, 0, 110, 1), formula: curve('line', 0, 0, 200, 1) }
+  const lines = chartLines(terminal({ plain: true }), endingAt(curves, 100))
+  expect(lines.at(-1)).toBe('At 100 ms: up 100%; formula (line) 50%.')
 })
 
 test('the chart is omitted if the curve has no points or all of its points have the same timestamp', () => {
