@@ -37,7 +37,7 @@ const qualifiedName =
 const unitColumn = /^(?:(?:latency|delay)[ _-]?)?units?$/i
 
 /** How R, pandas, Python, and spreadsheets write a missing value. */
-const missingValue = /^(?:|-|#?n\/?a|nan|null|none)$/i
+export const missingValue = /^(?:|-|#?n\/?a|nan|null|none)$/i
 
 const numberFormats = {
   '.': /^\+?(?:(?:\d+|[1-9]\d{0,2}(?:[, '’]\d{3})+)(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i,

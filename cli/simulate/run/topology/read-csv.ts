@@ -1,7 +1,9 @@
 /** Reads edge lists: CSV from spreadsheets and Gephi, and the text formats of NetworkX, SNAP, and CAIDA. */
 import { formatCount } from '../../../shared/format.ts'
+import { rejectAmbiguousRows } from './ambiguous-rows.ts'
 import { GraphError, parseDirected, quote, type Attribute, type FileLink, type GraphFile } from './graph-file.ts'
 import { isLatencyName, unnamedLatency } from './latencies.ts'
+import { rejectMatrix } from './matrix.ts'
 import { splitRows, type Row, type Table } from './split-rows.ts'
 
 /** Maps the columns to their meanings. */
@@ -30,12 +32,25 @@ const maxTitleRows = 10
 
 const headerFix = 'Start the file with the header "from,to,latency", and put one link on each line.'
 
-/** Without a header, the columns are from, to, and latency. Throws a {@link GraphError} if a row isn't a link. */
+/**
+ * Without a header, the columns are from, to, and latency. Throws a {@link GraphError} if the file is a matrix, or if a
+ * row isn't a link or has two readings.
+ */
 export function readCsv(text: string): GraphFile {
   const table = splitRows(text)
-  const layout = namedLayout(table) ?? inferredLayout(table) ?? headerlessLayout(table)
+  const named = namedLayout(table)
+  rejectMatrix(table.rows, declaresLinks(table, named))
+  const layout = named ?? inferredLayout(table) ?? headerlessLayout(table)
+  rejectAmbiguousRows(layout.rows, table.delimiter, layout.hasHeader ? layout.names.length : undefined)
   const links = layout.rows.map((row) => linkOf(row, layout, table.delimiter))
   return { nodes: [], links, notes: layout.notes, delimiter: table.delimiter }
+}
+
+/** Tests whether a header says that the rows are links. A title such as "Latency from row to column" doesn't. */
+function declaresLinks({ rows, delimiter }: Table, named: Layout | undefined): boolean {
+  const names = named?.names ?? rows[0]?.cells ?? []
+  if (named === undefined && !names.slice(2).some(isLatencyName)) return false
+  return delimiter !== ' ' || (named?.rows ?? rows.slice(1)).some(({ cells }) => cells.length === names.length)
 }
 
 function linkOf({ cells, dictionary, line }: Row, layout: Layout, delimiter: string): FileLink {

@@ -47,15 +47,23 @@ function detectDelimiter(lines: readonly string[]): string {
   const sample = lines
     .filter((line) => line.trim() !== '')
     .slice(0, 50)
-    // Ignore delimiters in quoted text, tuples such as "(0, 1)", and comments, as well as the decimal comma in "a b
-    // 1,5".
-    .map((line) =>
-      line.replace(/"[^"]*"|\([^()]*\)| #[^,;\t|]*$/g, '_').replace(/^([^\s,]+ +[^\s,]+ +\d+),(?=\d+$)/, '$1'),
-    )
+    // Ignore delimiters in quoted text, tuples such as "(0, 1)", and comments.
+    .map((line) => line.replace(/"[^"]*"|\([^()]*\)| #[^,;\t|]*$|(?<=\d|\d ?ms) +# .*/g, '_'))
+    .map(withoutDecimalCommas)
   if (hasCommasInNames(sample)) return ' '
   const counts = delimiters.map((delimiter) => sample.filter((line) => line.trim().includes(delimiter)).length)
   const best = Math.max(...counts)
   return best > 0 && best * 2 >= sample.length ? delimiters[counts.indexOf(best)]! : ' '
+}
+
+/** Removes the commas from "a b 1,5ms" and "0 1,5 2,5", where spaces separate the columns, but not from "Room 1,2". */
+function withoutDecimalCommas(line: string): string {
+  const words = line.trim().split(/\s+/)
+  const isValue = (word = ''): boolean => /^(?:[+-]?\d[\d.]*(?:,\d[^,]*)?|-)$/.test(word)
+  const areDecimal = words.every(
+    (word, i) => !word.includes(',') || (isValue(word) && (i >= 2 || isValue(words[i - 1]) || isValue(words[i + 1]))),
+  )
+  return areDecimal ? line.replaceAll(',', '') : line
 }
 
 /** Recognizes Rocketfuel's "Paris,+France Bonn,+Germany 4", which has no latency after its last comma. */

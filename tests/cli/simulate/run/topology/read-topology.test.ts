@@ -56,6 +56,7 @@ describe('an edge list', () => {
     ['a header above names that have commas', 'from to latency\nParis,FR Bonn,DE 5\nBonn,DE Rome,IT 7 ms'],
     ['commas between names that have spaces', 'Bonn,New York,5\nNew York,Rome,7'],
     ['one name in two Unicode forms', 'a,\u00e9,5\ne\u0301,c,7'],
+    ['an unnamed column of round numbers', 'a,b,5,100\nb,c,7,1000'],
     ['a no-break space in a name', 'a,b b,5\nb\u00a0b,c,7'],
     ['a unit in the header', 'from,to,Latency [µs]\na,b,5000\nb,c,7 ms'],
     ['a unit in its own column', 'from,to,delay,unit\na,b,0.005,s\nb,c,7e6,ns'],
@@ -75,6 +76,7 @@ describe('an edge list', () => {
     ["CAIDA's siblings", '1|2|-1\n2|3|2'],
     ['commas in names', 'Paris,FR Bonn,DE\nBonn,DE Rome,IT'],
     ['names that end in a number', 'Room 1,Room 2\nRoom 2,Room 3'],
+    ['one name that ends in a number', 'Room 1,hub\nhub,Room 2\nhub,Room 2'],
     ['round-trip times', 'x,y,rtt\na,b,5\nb,c,7'],
     ['missing values', 'from,to,latency\na,b,NA\nb,c,'],
   ])('an edge list with %s is parsed as two links without latencies', (_, content) =>
@@ -99,6 +101,10 @@ describe('an edge list', () => {
     ['a,b,1.200\nb,c,5', '0-1 1.2, 1-2 5'],
     ['a;b;1\u202f200,5\nb;c;5', '0-1 1200.5, 1-2 5'],
     ['a b 1,5\nb c 2,5', '0-1 1.5, 1-2 2.5'],
+    ['a b 1,5ms\nb c 2,5 ms', '0-1 1.5, 1-2 2.5'],
+    [' a b 1,5 \n b c 2,5\t', '0-1 1.5, 1-2 2.5'],
+    ['a b 1,5 fiber\nb c 1.002,5 radio', '0-1 1.5, 1-2 1002.5'],
+    ['a b 1,5 # slow, far\nb c 2,5 # slower', '0-1 1.5, 1-2 2.5'],
   ])('infers the decimal mark in %j', (content, links) => expect(linksOf(content)).toBe(links))
 })
 
