@@ -94,8 +94,8 @@ function hasDiagonal(grid: readonly Cells[], hasMeasuredNodes: boolean): boolean
     const self = valueOf(cell)
     return self <= 0 || (others.length > 0 && 2 * self < Math.min(...others))
   }
-  const diagonal = grid.map((cells, row) => cells[row % width] ?? '')
-  return [isBlank, isSmall].some((fits) => diagonal.filter(fits).length > 0.75 * grid.length)
+  const diagonal = (hasMeasuredNodes ? grid.slice(0, width) : grid).map((cells, row) => cells[row % width] ?? '')
+  return [isBlank, isSmall].some((fits) => diagonal.filter(fits).length > 0.75 * diagonal.length)
 }
 
 /** Also requires a constant or minimal diagonal, because the links "1 2 3", "2 3 4", and "3 4 5" are symmetric too. */

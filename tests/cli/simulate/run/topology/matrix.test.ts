@@ -52,6 +52,7 @@ describe.each(Object.entries(layouts))('a matrix with %s', (_, layOut) => {
 test.each([
   ['missing values', '0 -1 30 40\n-1 0 25 -1\n30 25 0 NaN\n40 -1 NaN 0'],
   ['its last rows cut off', '0 20 30 40 50\n20 0 25 35 45\n30 25 0'],
+  ['its last column cut off', '0,20.5,31.2\n21.1,0,12.4\n30.8,12.9,0\n46.4,33.1,25.7'],
   ['only an upper triangle', '0 20 30\n0 25\n0'],
   ['only a lower triangle', '20\n30 25\n40 35 15'],
   ['an empty lower triangle', ',20,30\n,,25\n,,'],
