@@ -22,6 +22,7 @@ export function rejectAmbiguousRows(rows: readonly Row[], delimiter: string, hea
   rejectMixedDelimiters(rows, delimiter, headerWidth)
   if (headerWidth !== undefined) return
   rejectSizeLine(rows)
+  rejectTimestamps(rows)
   if (delimiter === ',') rejectSplitDecimals(rows)
 }
 
@@ -60,6 +61,41 @@ function otherReading({ cells, dictionary }: Row, delimiter: string): LinkReadin
   const { from, to, latency, unit } = mixedRow.exec(cells.join(delimiter))?.groups ?? {}
   if (from === undefined || (from === cells[0] && to === cells[1])) return undefined
   return unit && unitMillis(unit) === undefined ? undefined : { from, to: to!, latency: latency!.trim() }
+}
+
+/** A log often starts each row with a Unix time, in seconds or a finer unit. */
+function rejectTimestamps(rows: readonly Row[]): void {
+  const first = rows[0]
+  if (
+    first === undefined ||
+    !rows.every(({ cells }) => cells.length > 3 && /^1\d{9}(?:\d{3})*(?:\.\d+)?$/.test(cells[0]!))
+  )
+    return
+  throw new GraphError(
+    first.line,
+    `Ambiguous row: ${quote(first.cells[0]!)} is either a node or a timestamp`,
+    'Start the file with a header that names every column, such as "time,from,to,latency".',
+  )
+}
+
+/** Throws a {@link GraphError} if the header has a column of ports for each end, and a host appears with several. */
+export function rejectSharedHosts(rows: readonly Row[], header: readonly string[], ends: readonly number[]): void {
+  const portColumns = [...header.keys()].filter((column) =>
+    /(?:^|[^a-z]|src|dst|source|dest)port/i.test(header[column]!),
+  )
+  if (portColumns.length !== ends.length) return
+  const ports = new Map<string, string>()
+  for (const { cells, line } of rows) {
+    for (const [i, column] of ends.toSorted((a, b) => a - b).entries()) {
+      const host = cells[column] ?? ''
+      const port = cells[portColumns[i]!] ?? ''
+      if ((ports.get(host) ?? port) !== port) {
+        const fix = `If each port is a node, name it like ${quote(`${host}:${port}`)}. In either case, delete the port columns.`
+        throw new GraphError(line, `Ambiguous row: ${quote(host)} is either one node, or one for each port`, fix)
+      }
+      ports.set(host, port)
+    }
+  }
 }
 
 /** Many graph tools start a file with its numbers of nodes and links. */

@@ -120,7 +120,9 @@ function marksThatFit(number: string): DecimalMark[] {
 function toMillis({ text, number, unitMs, line }: Reading, fileMark: DecimalMark | undefined): number {
   const marks = marksThatFit(number)
   if (marks.length === 0 || Number.isNaN(unitMs)) {
-    const fix = 'Use a non-negative number of milliseconds, such as 12.5, or add a unit: ns, us, ms, or s.'
+    const fix =
+      'Use a non-negative number of milliseconds, such as 12.5, add a unit (ns, us, ms, or s), or leave it empty. ' +
+      "If this isn't the latency, add a header that names the columns, and quote names that have spaces."
     throw new GraphError(line, `Invalid latency ${quote(text)}`, fix)
   }
   const isAmbiguous = marks.length === 2 && /[.,]/.test(number)

@@ -59,7 +59,8 @@ function startsWithNumericHeading([first = [], ...rest]: readonly Cells[]): bool
 }
 
 function isMatrixBody(body: readonly Cells[]): boolean {
-  const startsWithNames = (cells: Cells): boolean => cells.slice(0, 2).some(isWord) && !cells.slice(0, 2).some(isNumber)
+  const startsWithNames = (cells: Cells): boolean =>
+    cells[1] !== '' && cells.slice(0, 2).some(isWord) && !cells.slice(0, 2).some(isNumber)
   if (body.every(startsWithNames)) return false
   const grid = body.map(withoutLabel)
   const hasMeasuredNodes = body.some((cells) => cells.slice(0, 2).some(isMeasurement))

@@ -1,6 +1,6 @@
 /** Reads edge lists: CSV from spreadsheets and Gephi, and the text formats of NetworkX, SNAP, and CAIDA. */
 import { formatCount } from '../../../shared/format.ts'
-import { rejectAmbiguousRows } from './ambiguous-rows.ts'
+import { rejectAmbiguousRows, rejectSharedHosts } from './ambiguous-rows.ts'
 import { GraphError, parseDirected, quote, type Attribute, type FileLink, type GraphFile } from './graph-file.ts'
 import { isLatencyName, unnamedLatency } from './latencies.ts'
 import { rejectMatrix } from './matrix.ts'
@@ -42,6 +42,7 @@ export function readCsv(text: string): GraphFile {
   rejectMatrix(table.rows, declaresLinks(table, named))
   const layout = named ?? inferredLayout(table) ?? headerlessLayout(table)
   rejectAmbiguousRows(layout.rows, table.delimiter, layout.hasHeader ? layout.names.length : undefined)
+  rejectSharedHosts(layout.rows, layout.names, [layout.from, layout.to])
   const links = layout.rows.map((row) => linkOf(row, layout, table.delimiter))
   return { nodes: [], links, notes: layout.notes, delimiter: table.delimiter }
 }
