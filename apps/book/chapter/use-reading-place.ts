@@ -10,10 +10,14 @@ interface Place {
   readonly anchor: string
   readonly block: number
   readonly top: number
+  /** Which of the block's focusable elements had the focus, or -1. */
+  readonly stop?: number
 }
 
 /** Browsers limit how often a page may update its history entry. */
 const saveDelayMs = 150
+
+const focusable = 'a, button, [tabindex]'
 
 /**
  * Scrolls to the section in the URL, or back to where the reader was before a reload. The browser can't do this itself,
@@ -23,6 +27,8 @@ export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>,
   /** Until the reader scrolls, we keep the place steady while figures above it change size. */
   let held: { readonly scrollY: number; readonly height: number } | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
+  /** A term stays here while its note, which is outside the article, has the focus. */
+  let lastFocused: HTMLElement | undefined
 
   function restore(): void {
     clearTimeout(timer)
@@ -31,7 +37,7 @@ export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>,
     const target = markTarget()
     if (block) {
       scrollBy(0, block.getBoundingClientRect().top - place.top)
-      startTabbingAt(block)
+      startTabbingAt(stopsIn(block)[place.stop ?? -1] ?? block)
     } else followLink(id, target)
     held = { scrollY, height: article.value!.offsetHeight }
   }
@@ -46,14 +52,18 @@ export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>,
 
   function save(): void {
     if (held !== undefined) return
-    for (const section of article.value!.children) {
-      const blocks = [...section.children]
-      const block = blocks.findIndex((each) => each.getBoundingClientRect().bottom > 0)
-      if (block < 0) continue
-      const place: Place = { anchor: section.id, block, top: blocks[block]!.getBoundingClientRect().top }
-      history.replaceState({ place }, '')
-      return
+    const blocks = [...article.value!.children].flatMap((section) => [...section.children])
+    const focused = lastFocused !== undefined && isInView(lastFocused) ? lastFocused : null
+    const block = blocks.find((each) => each.contains(focused)) ?? blocks.find(isInView)
+    if (block === undefined) return
+    const section = block.parentElement!
+    const place: Place = {
+      anchor: section.id,
+      block: [...section.children].indexOf(block),
+      top: block.getBoundingClientRect().top,
+      stop: stopsIn(block).indexOf(focused!),
     }
+    history.replaceState({ place }, '')
   }
 
   onMounted(() => {
@@ -73,8 +83,19 @@ export function useReadingPlace(article: Readonly<Ref<HTMLElement | undefined>>,
     restore()
   })
   // A reader who operates a figure expects that figure to stay put, rather than the place that they arrived at.
-  useEventListener('click', () => (held = undefined))
+  useEventListener('click', () => {
+    held = undefined
+    save()
+  })
+  useEventListener(article, 'focusin', ({ target }) => (lastFocused = target as HTMLElement))
   onBeforeUnmount(() => clearTimeout(timer))
+}
+
+const stopsIn = (block: Element): Element[] => [...block.querySelectorAll(focusable)]
+
+function isInView(element: Element): boolean {
+  const { top, bottom } = element.getBoundingClientRect()
+  return bottom > 0 && top < innerHeight
 }
 
 /** Whether the page is still where the browser scrolled it for the URL's fragment. */
@@ -110,8 +131,9 @@ function followLink(id: string, linked: HTMLElement | null): void {
 
 /** Otherwise, the first Tab would go to the top of the page. A framed chapter mustn't take the focus from its lab. */
 function startTabbingAt(element: Element): void {
-  if (window !== top || document.activeElement !== document.body || element.hasAttribute('tabindex')) return
-  element.setAttribute('tabindex', '-1')
+  if (window !== top || document.activeElement !== document.body) return
+  const isFocusable = element.matches(focusable)
+  if (!isFocusable) element.setAttribute('tabindex', '-1')
   ;(element as HTMLElement).focus({ preventScroll: true })
-  element.removeAttribute('tabindex')
+  if (!isFocusable) element.removeAttribute('tabindex')
 }

@@ -138,6 +138,25 @@ releaseTest(
   },
 )
 
+releaseTest.each([
+  ['a term’s note', '.chapter-section [data-term]:text-is("discv5")', ['Enter', 'Tab', 'Enter']],
+  ['a link below a figure', '.chapter-section a[href*="08-dos"]', ['Enter']],
+  ['a link within the chapter', '.chapter-section a[href="#what-gloas-changes"]', ['Enter']],
+])('after following %s, Back returns the focus to where it was on the screen', async (_, selector, keys) => {
+  const page = await visitor.open('16-production/')
+  await page.locator(hydrated).waitFor()
+  const origin = page.locator(selector).last()
+  await origin.focus()
+  await page.waitForFunction('history.state?.place')
+  const before = (await origin.boundingBox())!.y
+  const url = page.url()
+  for (const key of keys) await page.keyboard.press(key)
+  await eventually(() => page.url()).not.toBe(url)
+  await page.goBack()
+  await eventually(() => origin.evaluate((element) => element.matches(':focus'))).toBe(true)
+  await eventually(async () => Math.abs((await origin.boundingBox())!.y - before)).toBeLessThan(3)
+})
+
 /** Types each query into the search page, and returns the paths of its first two results. */
 async function firstResults(queries: readonly string[]): Promise<string[][]> {
   const page = await visitor.open('')
