@@ -25,10 +25,9 @@ const canAct = computed(
 const hasTag = computed(() => props.demo.showsTags && fitsMarkers(room.get(seatsEntry) ?? [], props.demo.size))
 const { status, send } = useTaps(() => [canAct.value, props.demo.version])
 
-const currentEvent = computed(() => {
-  const demo = room.get(demoEntry(props.demo.slide))
-  return props.node.moments.findLast(({ time }) => time <= (demo?.playhead ?? 0))
-})
+const playback = computed(() => room.get(demoEntry(props.demo.slide)))
+const isPlaying = computed(() => playback.value?.isPlaying === true)
+const currentEvent = computed(() => props.node.moments.findLast(({ time }) => time <= (playback.value?.playhead ?? 0)))
 const acts = computed(() =>
   Object.entries(props.node.acts).filter(
     ([action]) => (action === 'restart') === (currentEvent.value?.tone === 'dead'),
@@ -51,8 +50,11 @@ function nameOf(node: number): string {
     <p v-if="canAct && hasTag">{{ strings.findMarker }} <b class="marker">{{ marker }}</b></p>
     <h1 aria-live="polite">{{ currentEvent?.label ?? '' }}</h1>
     <p v-if="currentEvent?.from !== undefined">{{ strings.from(nameOf(currentEvent.from)) }}</p>
-    <p v-if="currentEvent && currentEvent.to.length > 0">{{ strings.sendingTo(currentEvent.to.map(nameOf)) }}</p>
+    <p v-if="currentEvent?.to.length && currentEvent.tone !== 'dead'">
+      {{ strings.sendingTo(currentEvent.to.map(nameOf)) }}
+    </p>
     <p v-if="!canAct" class="watching">{{ demo.showsTags ? strings.notInvited : strings.watchOnly }}</p>
+    <p v-else-if="acts.length === 0" class="watching">{{ isPlaying ? strings.isPlaying : strings.watchOnly }}</p>
     <div v-else>
       <button v-for="[action, label] in acts" :key="action" type="button" @click="send({ act: action })">
         {{ label }}

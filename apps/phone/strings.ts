@@ -27,6 +27,7 @@ export const strings = {
   youAre: (node: number) => `You are node ${node}.`,
   findMarker: 'Find this tag on the slide:',
   notInvited: 'Watch for now. You can control your node when the presenter invites you.',
+  isPlaying: 'You can act again when this run has played.',
   watchOnly: 'In this demo, you can only watch your node.',
   reconnecting: 'Can’t reach the presenter’s computer. Reconnecting…',
   /** Adds a period to a title that has no end punctuation, so that screen readers pause before the question. */

@@ -35,6 +35,8 @@ export function describeWhatIf(
     return `${parameter?.label ?? name}: ${value}`
   })
   const latestFirst = groupBy(stillInEffect(userActions(scripted, run)).reverse(), ({ input }) => input.action)
+  // An earlier restart says the least, because the node is simply up.
+  if (latestFirst.size > maxActions && [...latestFirst.keys()][0] !== 'restart') latestFirst.delete('restart')
   const actions = [...latestFirst.values()].slice(0, maxActions).map((same) => describeAction(run.scenario, same, tags))
   const seed = run.seed === scripted.seed ? '' : strings.seed(run.seed)
   return [...settings, ...actions.reverse(), seed].filter(Boolean).join(', ')

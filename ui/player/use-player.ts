@@ -59,6 +59,7 @@ export function usePlayer(
   const lab = computed(() => [spec.value, ...prefetch].find((run) => run.lab !== undefined)?.lab)
   /** The spec that produced the current recording. */
   const recordedSpec = shallowRef<RunSpec>()
+  const isCurrent = computed(() => recordedSpec.value === spec.value)
   let timer: ReturnType<typeof setTimeout> | undefined
   let attempts = 0
   /** The run that the slide defines at this point. */
@@ -69,7 +70,8 @@ export function usePlayer(
   const leaveClock = clock.join({
     end: computed(() => recording.value?.data.end ?? 0),
     firstMove: computed(() => recording.value?.firstMove ?? 0),
-    isWorking: computed(() => eventsSoFar.value !== undefined),
+    // A run starts a moment after it's requested, and playback mustn't stop at the old run's end in between.
+    isWorking: computed(() => eventsSoFar.value !== undefined || (!isCurrent.value && problem.value === undefined)),
   })
 
   async function computeRun(): Promise<void> {
@@ -265,7 +267,7 @@ export function usePlayer(
     /** A beat's recording without the users' actions. A view takes its layout from it, so that no action moves a node. */
     original: computed(() => (recordedSpec.value && cache.get(withoutActions(recordedSpec.value))) ?? recording.value),
     /** True if the recording matches the spec. It's false while a new run is being computed, or if that run failed. */
-    isCurrent: computed(() => recordedSpec.value === spec.value),
+    isCurrent,
     problem,
     eventsSoFar,
     isRecorded,

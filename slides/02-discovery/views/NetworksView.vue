@@ -107,9 +107,8 @@ const bands = computed(() => {
           ? 'restarted with an empty list'
           : 'bootnode restarted'
         : `${upCount} of ${first} still up`
-  return [bandOf(first, split, 'bootnode up', true), bandOf(split, end, status, upCount > 0)].filter(
-    (band) => band.width > 0,
-  )
+  if (split === first || split === end) return [bandOf(first, end, status, upCount > 0)]
+  return [bandOf(first, split, 'bootnode up', true), bandOf(split, end, status, upCount > 0)]
 })
 
 function bandOf(from: number, to: number, text: string, isUp: boolean) {

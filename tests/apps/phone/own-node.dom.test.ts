@@ -54,3 +54,10 @@ test.each([
   await tell(seatsEntry, Array(phones).fill({ name: '', isHere: true }))
   expect(textsOf(page, '.marker')).toEqual(markers)
 })
+
+test('says why there are no actions while a run plays', async () => {
+  const { page, tell } = await open({ restart: 'Restart' })
+  await tell(invitedEntry, 4)
+  await tell(demoEntry(4), { playhead: 10, isPlaying: true })
+  expect(textsOf(page, '.watching, button')).toEqual([strings.isPlaying])
+})

@@ -12,7 +12,7 @@ const paused = {
   ...player,
   spec: toRef(() => run.spec),
   recording: toRef(() => run.recording),
-  original: toRef(() => run.recording),
+  original: computed(() => run.recording),
   end: computed(() => run.recording.data.end),
   isCurrent: computed(() => true),
   isPlaying: ref(false),
