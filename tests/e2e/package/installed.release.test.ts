@@ -10,24 +10,13 @@ import { promisify } from 'node:util'
 import { beforeAll, expect, inject, suite, test } from 'vitest'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import project from '../../../package.json' with { type: 'json' }
 import { serveInstallRequest } from '../../../stage/http/install-page.ts'
 import { unzipTo, Workbench } from '../../cli/class/platforms/platforms.ts'
 import { findAnswers } from '../../support/find-answers.ts'
 import { findBrowser } from '../../support/find-browser.ts'
 import { countPdfPages } from '../support/pdf.ts'
 import { followTutorial } from './follow-tutorial.ts'
-import {
-  env,
-  isPackable,
-  launcherIn,
-  packPeerlab,
-  packWith,
-  peerlab,
-  run,
-  scratchSpace,
-  typescript,
-} from './packages.ts'
+import { env, isPackable, launcherIn, peerlab, run, scratchSpace, tarballOf, typescript } from './packages.ts'
 
 const describe = suite.runIf(isPackable)
 const it = test.runIf(isPackable)
@@ -38,7 +27,7 @@ const { tempDir, emptyFolder } = scratchSpace()
 let packed: string
 
 beforeAll(() => {
-  packed = packPeerlab(emptyFolder('packed'))
+  packed = tarballOf('peerlab')
 }, 1_800_000)
 
 describe('Peerlab installed from the prebuilt Git branch', () => {
@@ -238,8 +227,7 @@ it("installs offline with the commands on the presenter's install page", async (
 describe('the standalone engine package', () => {
   it('runs its README example and type-checks in strict mode', () => {
     const folder = emptyFolder('engine installed')
-    packWith('pack-engine.ts', tempDir)
-    run(folder, 'npm', 'install', join(tempDir, `peerlab-engine-${project.version}.tgz`))
+    run(folder, 'npm', 'install', tarballOf('peerlab-engine'))
     const readme = readFileSync(join(folder, 'node_modules', '@peerlab', 'engine', 'README.md'), 'utf8')
     expect(readme).toContain('](reference.md)')
     expect(existsSync(join(folder, 'node_modules', '@peerlab', 'engine', 'reference.md'))).toBe(true)

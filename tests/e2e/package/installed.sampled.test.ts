@@ -8,7 +8,6 @@ import { publint } from 'publint'
 import { formatMessage } from 'publint/utils'
 import { beforeAll, expect, suite, test } from 'vitest'
 import { projectRoot } from '../../../cli/shared/project.ts'
-import project from '../../../package.json' with { type: 'json' }
 import { recordingPath } from '../../../recording/recording-path.ts'
 import { unpack } from '../../../recording/pack.ts'
 import { listDemoRuns } from '../../../recording/demo-runs.ts'
@@ -20,11 +19,11 @@ import {
   env,
   isPackable,
   launcherIn,
-  packPeerlab,
-  packWith,
   peerlab,
   run,
   scratchSpace,
+  tarballNames,
+  tarballOf,
   typescript,
 } from './packages.ts'
 
@@ -33,27 +32,10 @@ const it = test.runIf(isPackable)
 
 const { emptyFolder } = scratchSpace()
 
-/** Each package, with the script that packs it if `npm pack` doesn't. */
-const packages = [
-  { name: 'peerlab' },
-  { name: 'peerlab-engine', script: 'pack-engine.ts' },
-  { name: 'slidev-addon-peerlab', script: 'pack-slidev.ts' },
-  { name: 'slidev-theme-peerlab', script: 'pack-slidev.ts' },
-]
-
-const tarballs = emptyFolder('packed')
-const tarballOf = (name: string): string => join(tarballs, `${name}-${project.version}.tgz`)
-let packed: string
-
-beforeAll(() => {
-  packed = packPeerlab(tarballs)
-}, 1_800_000)
-
-describe.each(sample(packages, ({ name }) => name === 'peerlab'))('$name', ({ name, script }) => {
+describe.each(sample(tarballNames, (name) => name === 'peerlab'))('%s', (name) => {
   let dir: string
 
   beforeAll(() => {
-    if (!existsSync(tarballOf(name))) packWith(script, tarballs)
     const cwd = emptyFolder(`${name} unpacked`)
     execFileSync('tar', ['-xzf', '-'], { cwd, input: readFileSync(tarballOf(name)) })
     dir = join(cwd, 'package')
@@ -96,6 +78,7 @@ describe('Peerlab installed from its tarball', () => {
   let folder: string
 
   beforeAll(() => {
+    const packed = tarballOf('peerlab')
     expect(statSync(packed).size).toBeLessThan(48e6)
     folder = emptyFolder('Kurs #2, 100%, Übung 1')
     run(folder, 'npm', 'install', packed)

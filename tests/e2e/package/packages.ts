@@ -1,11 +1,12 @@
 /** Packs Peerlab, and runs commands in a directory where it's installed. */
 import { execFileSync, execSync } from 'node:child_process'
-import { mkdirSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
-import { expect, inject } from 'vitest'
+import { inject } from 'vitest'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
 import { isUntouchedLab } from '../../../course/labs/untouched.ts'
+import project from '../../../package.json' with { type: 'json' }
 import { createTempDir } from '../../support/temp-dir.ts'
 
 /** Peerlab refuses to pack a student's work, so these tests can't run in a clone with edited labs. CI never skips them. */
@@ -54,17 +55,23 @@ export function scratchSpace() {
   return { tempDir, emptyFolder }
 }
 
-/** Runs `npm pack` into an empty directory, and returns the tarball's path. */
-export function packPeerlab(folder: string): string {
-  withPackLock(() => run(projectRoot, 'npm', 'pack', '--silent', '--pack-destination', folder))
-  const [file, ...others] = readdirSync(folder)
-  expect(others).toEqual([])
-  return join(folder, file!)
+/** The npm script that packs each of the smaller packages. */
+const packScripts = {
+  'peerlab-engine': 'pack:engine',
+  'slidev-addon-peerlab': 'pack:slidev',
+  'slidev-theme-peerlab': 'pack:slidev',
 }
 
-/** Runs one of the scripts that pack the smaller packages. */
-export function packWith(script: string, folder: string): void {
-  withPackLock(() => execFileSync(process.execPath, [join(projectRoot, 'cli', 'setup', 'packaging', script), folder]))
+export const tarballNames = ['peerlab', ...Object.keys(packScripts)]
+
+/** Returns the path of a package's tarball. The first test to ask for it packs it, for all files in this run. */
+export function tarballOf(name: string): string {
+  const folder = `${inject('starterWorkspace')}-tarballs`
+  const file = join(folder, `${name}-${project.version}.tgz`)
+  const command = name === 'peerlab' ? ['pack', '--pack-destination'] : ['run', packScripts[name], '--']
+  mkdirSync(folder, { recursive: true })
+  withPackLock(() => existsSync(file) || run(projectRoot, 'npm', '--silent', ...command, folder))
+  return file
 }
 
 /** Packing rewrites the clone's build output, so two test files must not pack at once. */
