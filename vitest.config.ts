@@ -18,6 +18,8 @@ declare module 'vitest' {
   }
 }
 
+const commandLine = parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true })
+
 /** tests/new-module is a fixture. */
 const otherSuites = ['tests/{languages,new-module}/**']
 
@@ -55,11 +57,19 @@ function releaseProjects() {
   })
 }
 
+/** These load each release test's file and run none of its tests, so that a push notices one that's broken. */
+function loadOnlyProjects() {
+  // A pattern on the command line would replace ours.
+  if (commandLine.options.testNamePattern !== undefined) return []
+  return projects('full-load', ['**/*.release'], [], { testNamePattern: /^$/, provide: { isRelease: true } }, endToEnd)
+}
+
 const ownTests = defineConfig({
   test: {
     projects: [
       ...projects('quick', ['**/*'], ['tests/**/*.{slow,sampled,release}.*'], {}),
       ...projects('full', ['**/*.{slow,sampled}'], [], {}, endToEnd),
+      ...loadOnlyProjects(),
       ...releaseProjects(),
     ],
     globalSetup: [
@@ -75,8 +85,6 @@ const ownTests = defineConfig({
 })
 
 assertTestableRoot(import.meta.dirname)
-
-const commandLine = parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true })
 
 export default selectsLabs(import.meta.dirname, commandLine)
   ? (await import('./vitest.labs.config.ts')).default

@@ -1,8 +1,12 @@
 /**
  * The parts of test:release, each with the start of its files' paths in tests/. A file belongs to the first part that
  * matches, and the last part matches everything. A contributor runs the parts that cover a change.
+ *
+ * A whole run goes through them in this order, so the ones with the longest files come first.
  */
 export const releaseParts: Readonly<Record<string, readonly string[]>> = {
+  rehearsal: ['e2e/package/rehearsal/'],
+  package: ['e2e/{package,platforms}/**/', 'repository/**/'],
   'labs-1': ['e2e/course/labs-[12]'],
   'labs-2': ['e2e/course/**/'],
   'labs-judging': ['engine/judging/**/', 'labs/**/'],
@@ -13,8 +17,6 @@ export const releaseParts: Readonly<Record<string, readonly string[]>> = {
   site: ['e2e/browser/{crawl,published-site}'],
   parity: ['e2e/browser/parity'],
   browser: ['e2e/{browser,slides}/**/'],
-  rehearsal: ['e2e/package/rehearsal/'],
-  package: ['e2e/{package,platforms}/**/', 'repository/**/'],
   vitest: ['cli/vitest/**/'],
   rest: ['**/'],
 }

@@ -3,16 +3,16 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 export const needsBrowser = (file: string): boolean => /tests\/e2e\/(?:browser|slides)\/[^/]*$/.test(file)
 
 const isEndToEnd = ({ moduleId }: TestSpecification): boolean => moduleId.includes('/tests/e2e/')
-const isQuick = ({ project }: TestSpecification): boolean => project.name.startsWith('quick')
 
 /**
  * Vitest starts with the files that took longest last time, so that no core sits idle at the end, but a fresh clone has
  * no timings. The longest files are end-to-end tests, so we start with those. Each project's files stay together, because
- * switching projects starts a new process. If tiers run together, the quick one goes first, so that a slip shows early.
+ * switching projects starts a new process. Projects run in the order of the configuration, instead of by name.
  */
 export class EndToEndFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = (await super.sort(files)).toSorted((a, b) => Number(isQuick(b)) - Number(isQuick(a)))
+    const rankOf = ({ project }: TestSpecification): number => this.ctx.projects.indexOf(project)
+    const sorted = (await super.sort(files)).toSorted((a, b) => rankOf(a) - rankOf(b))
     const projects = Map.groupBy(sorted, ({ project }) => project)
     return [...projects.values()].flatMap((projectFiles) =>
       spreadBrowserTests(projectFiles.toSorted((a, b) => Number(isEndToEnd(b)) - Number(isEndToEnd(a)))),
