@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { referenceSources } from '../../../../cli/class/similarity/lab-similarity.ts'
 import { allGramHashes, ownHashes, overlapFraction } from '../../../../cli/class/similarity/similarity.ts'
 import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
@@ -15,10 +15,16 @@ export function testStudentRepository(labs?: string) {
   const dir = createTempDir()
   const folder = join(dir, 'students')
   const { context, said } = captureOutput()
-  createOrUpdateClass(context, { folder, key: join(dir, 'key'), labs })
-  const files = filesIn(folder)
-  const paths = [...files.keys()]
-  const manifests = readManifests().filter(({ id }) => files.has(`labs/${id}/manifest.json`))
+  const paths: string[] = []
+  let files: Map<string, string>
+  let manifests: ReturnType<typeof readManifests>
+
+  beforeAll(() => {
+    createOrUpdateClass(context, { folder, key: join(dir, 'key'), labs })
+    files = filesIn(folder)
+    paths.push(...files.keys())
+    manifests = readManifests().filter(({ id }) => files.has(`labs/${id}/manifest.json`))
+  })
 
   test("the student repository has no solutions, none of the project's tests, and no grading key", () => {
     const key = readFileSync(join(dir, 'key'), 'utf8').trim()
