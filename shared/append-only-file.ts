@@ -1,7 +1,8 @@
 /** Files that grow by one line per record: saved sessions, sweep results, and the live network's logs. */
 import { closeSync, existsSync, fstatSync, openSync, readSync, truncateSync, writeSync } from 'node:fs'
+import { decodeText } from './decode-text.ts'
 import { generatedFile } from './file-limits.ts'
-import { readText } from './read-text.ts'
+import { readBytes } from './read-text.ts'
 import { writeAtomically } from './write-atomically.ts'
 
 /** The version marker in a log's first line, which is a JSON object. */
@@ -28,7 +29,8 @@ const minGrowthChars = 1_000_000
  */
 export function readLog(path: string, format: LogFormat): SavedLog | undefined {
   if (!existsSync(path)) return undefined
-  const lines = readText(path, generatedFile).split(/\r?\n/)
+  // A crash can tear a character, which doesn't put the rest of the log in a code page.
+  const lines = decodeText(readBytes(path, generatedFile), path, 'utf-8').text.split(/\r?\n/)
   const header = parseJsonLine(lines[0]!) as LogFormat | null | undefined
   if (header?.peerlab !== format.peerlab || typeof header.version !== 'number') return { header: undefined, lines }
   if (header.version > format.version) throw new Error(`a newer Peerlab saved it (format ${header.version})`)

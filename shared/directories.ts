@@ -13,6 +13,7 @@ const directories: Readonly<Record<string, readonly Role[]>> = {
   apps: ['shipped', 'pages', 'vue'],
   cli: ['shipped', 'node', 'autograder'],
   'cli/grading': ['grades'],
+  'cli/migrations/labs': ['pages', 'grades'],
   'cli/shared': ['grades'],
   compiler: ['shipped', 'node', 'pages', 'grades', 'autograder'],
   course: ['shipped', 'node', 'pages'],

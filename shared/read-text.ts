@@ -1,22 +1,11 @@
 import { closeSync, openSync, readFileSync, readSync, statSync, type Stats } from 'node:fs'
 import { decodeText } from './decode-text.ts'
 import { fileKinds, megabyte, type FileKind } from './file-limits.ts'
+import { FileRefused } from './file-refused.ts'
 
-/** We refuse to read a path, because it's too large or isn't a file. The message is a sentence that names the path. */
-export class FileRefused extends Error {
-  override readonly name = 'FileRefused'
-  /** The suggested fix. */
-  readonly fix: string
-
-  constructor(message: string, fix: string) {
-    super(message)
-    this.fix = fix
-  }
-}
-
-/** Like {@link readBytes}, but decodes the file from any encoding that {@link decodeText} supports. */
+/** Like {@link readBytes}, but decodes the file with {@link decodeText}. */
 export function readText(path: string, kind: FileKind = fileKinds.other): string {
-  return decodeText(readBytes(path, kind)).text
+  return decodeText(readBytes(path, kind), path).text
 }
 
 /**

@@ -1,3 +1,4 @@
+import { TextDecoder } from '@exodus/bytes/encoding-browser.js'
 import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
 import { UsageError } from '../shared/failure.ts'

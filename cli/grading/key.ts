@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { decodeText } from '../../shared/decode-text.ts'
 import { fileKinds } from '../../shared/file-limits.ts'
+import { decodeKey } from '../migrations/unmarked-key.ts'
 import { UsageError } from '../shared/failure.ts'
 import { formatArgument } from '../shared/format.ts'
 import { readInput } from '../shared/read-input.ts'
@@ -21,14 +21,13 @@ const createKeyScript =
 
 /**
  * Reads a key from a text file and trims surrounding whitespace. The same text gives the same key in any Unicode
- * encoding, including PowerShell's UTF-16. The decoding of invalid Unicode must not change, because that would change
- * existing hidden tests.
+ * encoding, including PowerShell's UTF-16.
  */
 export function readKey(file: string): Key {
   const fix =
     'If your class already has a key, find that file, because a new key changes the hidden tests.\n' +
     `To create one, run: node -e "${createKeyScript}" ${formatArgument(file)}`
-  const bytes = Buffer.from(decodeText(readInput(file, fileKinds.key, fix), 'utf-8').text.trim())
+  const bytes = Buffer.from(decodeKey(readInput(file, fileKinds.key, fix)).trim())
   if (bytes.length < minKeyBytes) {
     throw new UsageError(
       `The key in ${file} is only ${bytes.length} bytes long. It needs at least ${minKeyBytes} so that students can't guess it.`,

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path'
 import type { SourceFiles } from '@peerlab/engine/judging'
 import type { LabScript } from '../../compiler/labs/lab-script.ts'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
-import { readText } from '../../shared/read-text.ts'
+import { readLabText } from '../../compiler/labs/lab-file.ts'
 import { ExecutionError } from '../shared/failure.ts'
 import { compile, type CompiledLanguage, type CompileOptions, type Source } from './languages/index.ts'
 
@@ -64,7 +64,7 @@ export function sourceFilesOf(program: LabProgram, folder: string): SourceFiles 
     .map(String)
     .filter((path) => !path.startsWith('..') && existsSync(join(folder, path)))
     .reverse()
-  return Object.fromEntries(paths.map((path) => [path, readText(join(folder, path))]))
+  return Object.fromEntries(paths.map((path) => [path, readLabText(join(folder, path))]))
 }
 
 /** Reduces a compiler's output to its first error and that error's location, for places that only fit one line. */

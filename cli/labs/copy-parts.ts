@@ -2,7 +2,7 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readHelpers } from '../../course/labs/lab-directory.ts'
 import { planParts } from '../../course/labs/parts.ts'
-import { readText } from '../../shared/read-text.ts'
+import { readLabText } from '../../compiler/labs/lab-file.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import { blobId } from '../grading/lab/starter.ts'
@@ -32,6 +32,6 @@ export function copyParts(manifest: Manifest, progress = new ProgressFile()): re
 function readWork({ id, starter }: Manifest, file: string): { text: string; isStarter: boolean } | undefined {
   const path = join(foldersOf(id).work, file)
   if (!existsSync(path)) return undefined
-  const text = readText(path)
+  const text = readLabText(path)
   return { text, isStarter: blobId(text) === starter[file] || isReleasedStarter(file, text) }
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { readText } from '../../shared/read-text.ts'
+import { readLabText } from '../../compiler/labs/lab-file.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
 import { mainFileOf, type CompiledLanguage, type Language } from '../grading/languages/language.ts'
@@ -58,10 +58,10 @@ function projectSolution(manifest: Manifest, language: CompiledLanguage, columns
       `Couldn't find the reference solution at ${path}.`,
       'Your instructor may have chosen not to include it.',
     )
-  if (columns === undefined) return readText(path).trimEnd()
+  if (columns === undefined) return readLabText(path).trimEnd()
   // Go indents with tabs, which would push the second column out of line.
   const linesOf = (file: string): string[] =>
-    existsSync(file) ? readText(file).trimEnd().replaceAll('\t', '    ').split(/\r?\n/) : []
+    existsSync(file) ? readLabText(file).trimEnd().replaceAll('\t', '    ').split(/\r?\n/) : []
   const own = linesOf(mainFilePath(manifest, language))
   return sideBySide([`your ${main}`, ...own], ['reference solution', ...linesOf(path)], columns)
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { SubmittedFiles } from '../../compiler/labs/lab-code.ts'
 import { readHelpers } from '../../course/labs/lab-directory.ts'
 import { namesIn } from '../../shared/list-files.ts'
-import { readText } from '../../shared/read-text.ts'
+import { readLabText } from '../../compiler/labs/lab-file.ts'
 import { safeText } from '../../shared/safe-text.ts'
 import { labWorkPath, type LabWork, type LabWorkReceipt } from '../../stage/protocol/messages.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
@@ -37,7 +37,7 @@ export function readLabFiles(lab: Manifest): SubmittedFiles {
   if (source !== undefined) return Object.fromEntries(source.files.map(({ path, text }) => [path, text]))
   const dir = foldersOf(lab.id).work
   const names = namesIn(dir).filter((name) => lab.files.includes(name))
-  return { ...Object.fromEntries(names.map((name) => [name, readText(join(dir, name))])), ...readHelpers(dir, lab) }
+  return { ...Object.fromEntries(names.map((name) => [name, readLabText(join(dir, name))])), ...readHelpers(dir, lab) }
 }
 
 export async function sendLabWork(

@@ -24,7 +24,7 @@ const filters = [
 export function withoutAnswers(path: string, content: string | Uint8Array): string | Uint8Array {
   const filter = filters.find((each) => each.path.test(path))?.filter
   if (filter === undefined) return content
-  return filter(typeof content === 'string' ? content : decodeText(content).text)
+  return filter(typeof content === 'string' ? content : decodeText(content, path).text)
 }
 
 /** Edits a temporary copy of a package or a site in place. */

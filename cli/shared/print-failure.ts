@@ -1,5 +1,5 @@
 import type { Command, CommanderError } from 'commander'
-import { FileRefused } from '../../shared/read-text.ts'
+import { FileRefused } from '../../shared/file-refused.ts'
 import type { Context } from './context.ts'
 import { ExecutionError, exitCodes, CliError, missingPackageError, UsageError } from './failure.ts'
 import { fullName } from './help/help-page.ts'

@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { decodeText } from '../../shared/decode-text.ts'
+import { decodeKey } from '../migrations/unmarked-key.ts'
 import { UsageError } from './failure.ts'
 
 const sourceName = /\.(?:[cm]?[jt]sx?|vue|md)$/i
@@ -63,7 +63,8 @@ function readStart(path: string): string {
   const bytes = Buffer.alloc(4096)
   const file = openSync(path, 'r')
   try {
-    return decodeText(bytes.subarray(0, readSync(file, bytes))).text
+    // The file may be a key, in any of a key's encodings.
+    return decodeKey(bytes.subarray(0, readSync(file, bytes)))
   } finally {
     closeSync(file)
   }

@@ -1,5 +1,6 @@
 import type { FileKind } from '../../shared/file-limits.ts'
-import { FileRefused, readBytes } from '../../shared/read-text.ts'
+import { FileRefused } from '../../shared/file-refused.ts'
+import { readBytes } from '../../shared/read-text.ts'
 import { UsageError } from './failure.ts'
 
 /**

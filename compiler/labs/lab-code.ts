@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { readText } from '../../shared/read-text.ts'
+import { readLabText } from './lab-file.ts'
 import type { LabScript } from './lab-script.ts'
 
 /** Everything a slide needs to run a lab's code. */
@@ -83,7 +83,7 @@ function readManifest(workspace: string, lab: string): { file: string; className
 
 function tryReadText(file: string): string | undefined {
   try {
-    return readText(file)
+    return readLabText(file)
   } catch {
     return undefined
   }

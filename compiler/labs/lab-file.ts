@@ -1,5 +1,8 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
-import { decodeText } from '../../shared/decode-text.ts'
+import { decodeLabFile } from '../../cli/migrations/labs/mixed-encodings.ts'
+import type { FileKind } from '../../shared/file-limits.ts'
+import { FileRefused } from '../../shared/file-refused.ts'
+import { readBytes } from '../../shared/read-text.ts'
 import { sizeProblem } from './source-rules.ts'
 
 /** A problem with a submission that prevents grading. The message names the file and suggests a fix. */
@@ -15,10 +18,19 @@ export interface LabFile {
   readonly time: number
 }
 
+/** Reads a file in the user's own copy of a lab. Use {@link readLabFile} for a submission. */
+export function readLabText(path: string, kind?: FileKind): string {
+  return decodeLabFile(readBytes(path, kind), path).text
+}
+
 /** Like {@link readFileBytes}, but decodes the contents as text. */
 export function readLabFile(path: string, name: string, maxBytes: number): LabFile {
   const { bytes, time } = readFileBytes(path, name, maxBytes)
-  return { text: decodeText(bytes).text, size: bytes.length, time }
+  try {
+    return { text: decodeLabFile(bytes, name).text, size: bytes.length, time }
+  } catch (error) {
+    throw error instanceof FileRefused ? new LabProblem(error.toClause(), { cause: error }) : error
+  }
 }
 
 /**

@@ -3,6 +3,7 @@ import { realpathSync } from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
 import { fileKinds } from '../../shared/file-limits.ts'
 import { isFile } from '../../shared/list-files.ts'
+import { readLabText } from '../../compiler/labs/lab-file.ts'
 import { readText } from '../../shared/read-text.ts'
 import { languageOfFile, listFiles, type Language } from './language-files.ts'
 import type { Manifest } from './manifest.ts'
@@ -65,5 +66,5 @@ function readProgram(dir: string, main: string, onRead?: (path: string) => void)
 function readInside(dir: string, path: string): string | undefined {
   const file = join(dir, path)
   const isInside = isFile(file) && realpathSync(file).startsWith(realpathSync(dir) + sep)
-  return isInside ? readText(file, fileKinds.labCode) : undefined
+  return isInside ? readLabText(file, fileKinds.labCode) : undefined
 }

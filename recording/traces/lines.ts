@@ -1,4 +1,4 @@
-import { detectUtf16 } from '../../shared/decode-text.ts'
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 
 const encoder = new TextEncoder()
 const lineFeed = 0x0a
@@ -19,8 +19,8 @@ export class LineSplitter {
   }
 
   write(chunk: Uint8Array): void {
-    const utf16 = this.#isFirstChunk ? detectUtf16(chunk) : undefined
-    if (utf16 !== undefined) this.#decoder = new TextDecoder(utf16)
+    const encoding = this.#isFirstChunk ? getBOMEncoding(chunk) : null
+    if (encoding?.startsWith('utf-16')) this.#decoder = new TextDecoder(encoding)
     this.#isFirstChunk = false
     const text = this.#decoder === undefined ? chunk : encoder.encode(this.#decoder.decode(chunk, { stream: true }))
     let from = 0

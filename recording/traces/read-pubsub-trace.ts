@@ -1,5 +1,6 @@
 /** The trace reader that both `peerlab trace` and the playground use. */
 import { groupBy } from '@peerlab/engine'
+import { isUnmarkedUtf16 } from '../../shared/decode-text.ts'
 import { sniff } from './byte-sink.ts'
 import { decompress, type ZstdDecompressor } from './decompress.ts'
 import { EventLog } from './event-log.ts'
@@ -83,6 +84,7 @@ async function readFile(
   }
   const events = sniff((head) => {
     const isProtobuf = isProtobufTrace(head)
+    if (!isProtobuf && isUnmarkedUtf16(head)) problems.push('is UTF-16 without a byte order mark (save it as UTF-8)')
     format.push(isProtobuf ? 'protobuf' : 'JSON')
     return isProtobuf ? new ProtobufEvents(log, onSkip) : jsonEvents(log, onSkip)
   })

@@ -58,6 +58,11 @@ test('a log keeps appending if there is no space to compact it', () => {
   expect(readLog(path, format)!.lines).toHaveLength(3)
 })
 
+test('a torn character leaves the earlier records intact', () => {
+  writeFileSync(path, Buffer.concat([bytes, Buffer.from('ö').subarray(0, 1)]))
+  expect(readLog(path, format)!.lines.slice(0, -1)).toEqual(records)
+})
+
 test.each(['utf8', 'utf16le'])('reads a log that an editor saved as %s with a BOM and CRLF', (encoding) => {
   writeFileSync(path, `\ufeff${bytes.toString().replaceAll('\n', '\r\n')}`, encoding)
   expect(readLog(path, format)).toEqual({ header: format, lines: [...records, ''] })

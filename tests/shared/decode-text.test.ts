@@ -28,7 +28,6 @@ const swapped = (bytes: Buffer): Buffer => Buffer.from(bytes).swap16()
 const encodings: readonly (readonly [how: string, save: (text: string) => string | Buffer])[] = [
   ['in UTF-8 with a byte order mark', (text) => `\ufeff${text}`],
   ['by Windows PowerShell 5', (text) => Buffer.from(`\ufeff${withWindowsLines(text)}`, 'utf16le')],
-  ['in UTF-16 without a byte order mark', (text) => Buffer.from(text, 'utf16le')],
   ['in big-endian UTF-16', (text) => swapped(Buffer.from(`\ufeff${text}`, 'utf16le'))],
   ['with CRLF line endings', withWindowsLines],
   ['without a trailing newline', (text) => text.trimEnd()],
@@ -107,7 +106,7 @@ describe('decodeText', () => {
       fc.property(texts, (text) => {
         const utf16 = Buffer.from(`\ufeff${text}`, 'utf16le')
         for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), utf16, swapped(utf16)]) {
-          expect(decodeText(bytes).text).toBe(text)
+          expect(decodeText(bytes, 'a.csv').text).toBe(text)
         }
       }),
       cases(200),
@@ -119,29 +118,33 @@ describe('decodeText', () => {
     ['\x8aime O\x92Neill', 'Šime O’Neill'],
   ])('reads a short roster that has %j as windows-1252', (saved, name) => {
     const bytes = Buffer.from(`name\nPiotr Nowak\n${saved}\n`, 'latin1')
-    expect(decodeText(bytes).text).toBe(`name\nPiotr Nowak\n${name}\n`)
-    expect(decodeText(bytes, 'windows-1252').text).toBe(`name\nPiotr Nowak\n${name}\n`)
+    expect(decodeText(bytes, 'a.csv').text).toBe(`name\nPiotr Nowak\n${name}\n`)
   })
 
-  it('preserves UTF-8 sequences within a long windows-1252 file', () => {
-    const row = Buffer.concat([Buffer.from('Zo\u00eb Ash,', 'latin1'), Buffer.from('Åse Birch\n')])
-    const { text, encoding } = decodeText(Buffer.concat(Array.from({ length: 2000 }, () => row)))
-    expect(encoding).toBe('windows-1252')
-    expect(text).toBe('Zoë Ash,Åse Birch\n'.repeat(2000))
+  it.each([
+    ['a byte order mark', Buffer.from('\ufeffЯн', 'utf16le'), 'utf-16le'],
+    ['valid UTF-8', Buffer.from('Ян'), 'utf-8'],
+    ['neither a mark nor valid UTF-8', Buffer.from('dfed', 'hex'), 'windows-1251'],
+  ])('uses the stated code page only as a last resort, in a file with %s', (_, bytes, encoding) => {
+    expect(decodeText(bytes, 'a.csv', 'windows-1251')).toEqual({ text: 'Ян', encoding })
+  })
+
+  it('reads a multi-byte code page', () => {
+    expect(decodeText(Buffer.from('8e529363', 'hex'), 'a.csv', 'shift_jis').text).toBe('山田')
+  })
+
+  it.each(['id,name\n', 'Zoë,Ash\n', 'Фамилия,id\n'])('refuses %j in UTF-16 without a byte order mark', (text) => {
+    const bytes = Buffer.from(text, 'utf16le')
+    for (const each of [bytes, swapped(bytes)])
+      expect(() => decodeText(each, 'a.csv')).toThrow('a.csv is UTF-16 without a byte order mark.')
+  })
+
+  it("doesn't take a few zero bytes for UTF-16", () => {
+    for (const text of ['a\0b\0\0cd\0', '{}\n\0\0\0\0\0\0']) expect(decodeText(Buffer.from(text), 'a').text).toBe(text)
   })
 })
 
-it('a grading key file with binary content yields the same key as in earlier releases', async () => {
-  await fc.assert(
-    fc.property(fc.uint8Array({ minLength: 40, maxLength: 64 }), (bytes) => {
-      fc.pre(bytes[0]! < 0xef)
-      writeFileSync(path, bytes)
-      expect(Buffer.from(readKey(path).bytes)).toEqual(Buffer.from(readFileSync(path, 'utf8').trim()))
-    }),
-    cases(100),
-  )
-})
-
-it("a few zero bytes don't cause text to be detected as UTF-16", () => {
-  for (const text of ['a\0', 'a\0b\0\0cd\0']) expect(decodeText(Buffer.from(text))).toEqual({ text })
+it('sweep results in UTF-16 without a byte order mark are refused', async () => {
+  writeFileSync(path, results, 'utf16le')
+  await expect(new SweepResults().read(path)).rejects.toThrow('is UTF-16 without a byte order mark')
 })

@@ -138,8 +138,13 @@ const denylists: readonly { layer: string; except?: RegExp; deny: RegExp; advice
   { layer: 'cli/', deny: engineInternals, advice: publicOnly },
   {
     layer: 'shared/',
-    deny: /^(?!shared\/|node:)/,
-    advice: "Shared helpers can import only each other and Node's built-in modules.",
+    deny: /^(?!shared\/|node:|@exodus\/bytes\/)/,
+    advice: "Shared helpers can import only each other, Node's built-in modules, and the text decoder.",
+  },
+  {
+    layer: 'cli/migrations/labs/',
+    deny: /^(?!shared\/|@exodus\/bytes\/)/,
+    advice: 'The compiler and the practice site use these migrations, so import only from shared/.',
   },
   {
     layer: 'stage/',
@@ -156,7 +161,12 @@ const denylists: readonly { layer: string; except?: RegExp; deny: RegExp; advice
   ...['compiler/', 'course/', 'network/', 'recording/'].flatMap((layer) => [
     // That file provides the labs' entry points to their code.
     { layer, except: /^compiler\/runtime\/libraries\.ts$/, deny: engineInternals, advice: publicOnly },
-    { layer, deny: /^(?:apps|cli|slides|ui|labs|tests)\//, advice: 'Pass the dependency as an argument.' },
+    // Every reader of lab files needs their migrations.
+    {
+      layer,
+      deny: /^(?:apps|cli(?!\/migrations\/labs\/)|slides|ui|labs|tests)\//,
+      advice: 'Pass the dependency as an argument.',
+    },
   ]),
   ...['apps/', 'slides/', 'ui/'].flatMap((layer) => [
     { layer, deny: /^cli\//, advice: shared },

@@ -15,8 +15,8 @@ export const strings = {
     'Your code is saved only in this browser. Use “Download” to get it, or edit the files in your own editor.',
   progressFailed: (reason: string) => `Your points and hints stay in this browser until they can be saved. ${reason}`,
   legacyEncoding: (file: string) =>
-    `${file} isn’t encoded as UTF-8, so some letters may look wrong here. Lines that you don’t edit stay as they are. ` +
-    'Before a line with such letters changes, the file is copied to .peerlab/backups.',
+    `${file} isn’t encoded as UTF-8, so some letters may look wrong here. If they do, save it as UTF-8 in your own editor first. ` +
+    'An edit here saves it as UTF-8, as you see it, and copies the original to .peerlab/backups.',
   failed: (lab: string, reason: string) =>
     `Your edits stay in this browser until they can be saved to labs/${lab}. ${reason}`,
   unreachable: (port: string) => `The server isn’t responding. To restart it, run: npx peerlab practice --port ${port}`,

@@ -55,7 +55,7 @@ const reservedNames =
 
 /** Parses a class file without opening the files that it refers to. Throws a usage error with the line and the fix. */
 export function readClassFile(path: string): ClassFile {
-  const root = parseYaml(path, decodeText(readInput(path, fileKinds.classFile, 'Check the path.')).text)
+  const root = parseYaml(path, decodeText(readInput(path, fileKinds.classFile, 'Check the path.'), path).text)
   const fields = root.fields(classKeys, 'To write a file to start from, run: npx peerlab class init <dir>')
   const { roster, key, out, timeZone, dateOrder, encoding, columns, late } = fields
   if (roster === undefined) throw root.error('The class has no "roster".', 'Add a line such as: roster: roster.csv')

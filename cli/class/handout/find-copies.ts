@@ -1,7 +1,8 @@
 /** Finds a solution's text in other files, even if it's renamed, reformatted, commented out, or in an archive. */
 import { gunzipSync } from 'node:zlib'
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-browser.js'
 import { unzipSync } from 'fflate'
-import { decodeText, detectUtf16 } from '../../../shared/decode-text.ts'
+import { isUnmarkedUtf16 } from '../../../shared/decode-text.ts'
 import { parseMarkers } from '../../labs/starter/markers.ts'
 import { kGrams } from '../similarity/winnowing.ts'
 
@@ -86,10 +87,11 @@ function textsIn(content: string | Uint8Array): string[] {
     // The file only starts like an archive.
   }
   // A tar file separates its members with zero bytes.
-  if (decodeText(content.subarray(257, 262)).text === 'ustar') return Buffer.from(content).toString().split(/\0+/)
-  return content.subarray(0, 1024).includes(0) && detectUtf16(content) === undefined
-    ? []
-    : textsIn(decodeText(content).text)
+  if (legacyHookDecode(content.subarray(257, 262)) === 'ustar') return legacyHookDecode(content).split(/\0+/)
+  // Peerlab refuses such a file, but students could still read a solution in it.
+  if (isUnmarkedUtf16(content)) return textsIn(content.filter((byte) => byte !== 0))
+  const isBinary = content.subarray(0, 1024).includes(0) && getBOMEncoding(content) === null
+  return isBinary ? [] : textsIn(legacyHookDecode(content))
 }
 
 function sourcesIn(text: string): string[] {

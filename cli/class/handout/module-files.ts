@@ -111,7 +111,7 @@ function placeholdersIn(root: string): Map<string, Placeholder> {
 function readContent(root: string, path: string, includesSolutions: boolean): string | Uint8Array {
   const bytes = readBytes(join(root, path), fileKinds.asset)
   if (!textFile.test(path)) return bytes
-  const { text } = decodeText(bytes)
+  const { text } = decodeText(bytes, path)
   return includesSolutions ? withoutMarkers(text) : (generateStarter(text, path) ?? text)
 }
 

@@ -12,8 +12,8 @@ export interface CsvSource {
   readonly hint: string
 }
 
-/** Reads a file in any common encoding. Throws if it's unreadable, too large, or a spreadsheet workbook. */
-export function readCsvText({ file, noun, hint }: CsvSource, fallbackEncoding?: string): DecodedText {
+/** Reads a file as {@link decodeText} does. Throws if it's unreadable, too large, or a spreadsheet workbook. */
+export function readCsvText({ file, noun, hint }: CsvSource, codePage?: string): DecodedText {
   if (!existsSync(file))
     throw new UsageError(`Couldn't find the ${noun} ${file}.`, `Save it there, or correct the path. ${hint}`)
   const bytes = readInput(file, { ...fileKinds.table, noun }, hint)
@@ -23,7 +23,7 @@ export function readCsvText({ file, noun, hint }: CsvSource, fallbackEncoding?: 
       'Open it in your spreadsheet app and save it as "CSV UTF-8".',
     )
   }
-  const decoded = decodeText(bytes, fallbackEncoding)
+  const decoded = decodeText(bytes, file, codePage)
   if (hasTooManyLines(decoded.text))
     throw new UsageError(
       `The ${noun} ${file} has more than ${structureLimits.lines.toLocaleString('en-US')} lines.`,

@@ -17,7 +17,7 @@ export function readRoster(file: string, options: RosterOptions = {}): Roster {
   }
   if (sheet !== undefined && zone !== undefined) rejectFutureGrades(sheet, zone, spell)
   const roster = { ...parsed, sheet }
-  if (encoding === undefined || encoding.startsWith('utf-16') || options.encoding !== undefined) return roster
+  if (encoding.startsWith('utf-') || options.encoding !== undefined) return roster
   const sample = roster.students.find(({ name }) => /[^\0-\x7f]/.test(name))?.name
   const shown = sample === undefined ? '' : ` (sample name: "${sample}")`
   const guess = `The roster isn't UTF-8, so Peerlab read it as ${encoding}${shown}. If that's wrong, use ${spell('encoding')}.`

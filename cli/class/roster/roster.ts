@@ -62,7 +62,7 @@ export interface RosterOptions extends TimeOptions, ColumnOptions {
    * Maps fields to headers, as in `id=Matrikelnummer,group=Team`, and labs to grade columns, as in `03-gossip=Week 3`.
    */
   readonly columns?: string | undefined
-  /** The encoding to use if it can't be detected. Default: windows-1252. */
+  /** The encoding to use if the file isn't Unicode. Default: windows-1252. */
   readonly encoding?: string | undefined
   /** How messages name the file. Default: by its path. */
   readonly label?: string

@@ -213,7 +213,8 @@ type SubmissionInfo = Omit<Submission, 'root' | 'paths'>
 function submissionsIn(folder: Entry, { manifests, people }: SearchOptions, prefix = ''): FoundSubmissions {
   const entries = entriesOf(folder)
   const metadata = entries.find(({ name }) => name === gradescopeFile)
-  const submitted = metadata === undefined ? undefined : readGradescope(textOf(metadata))
+  const submitted =
+    metadata === undefined ? undefined : readGradescope(decodeText(bytesOf(metadata), gradescopeFile).text)
   const groups = new Map<string, SubmissionInfo & { readonly entries: Entry[]; readonly paths: string[] }>()
   const notRead: Entry[] = []
   const add = (named: SubmissionInfo, original: string, entry: Entry | undefined): void => {
@@ -237,7 +238,8 @@ function submissionsIn(folder: Entry, { manifests, people }: SearchOptions, pref
       const isEntireSubmission = isFolder || (file === '' && isArchive(entry))
       if (isEntireSubmission || file !== '') add(info, name, isEntireSubmission ? entry : { ...entry, name: file })
       // Blackboard's receipt may have pasted code amid other text. Without an extension, it's asked about instead of run.
-      else add(info, name, /[{}]/.test(textOf(entry)) ? { ...entry, name: 'receipt' } : undefined)
+      else
+        add(info, name, /[{}]/.test(Buffer.from(bytesOf(entry)).toString()) ? { ...entry, name: 'receipt' } : undefined)
     } else if (kind === 'folder' || kind === 'link')
       add({ name, owners: [{ identifiers: [[name]] }], returnTo }, name, entry)
     else if (isArchive(entry)) {
@@ -308,6 +310,6 @@ function stripCommonPrefix(submissions: readonly Submission[]): Submission[] {
   )
 }
 
-function textOf(file: Entry): string {
-  return decodeText(file.read(file.name, 20 * 1024 ** 2).bytes).text
+function bytesOf(file: Entry): Uint8Array {
+  return file.read(file.name, 20 * 1024 ** 2).bytes
 }

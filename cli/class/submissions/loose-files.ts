@@ -55,7 +55,7 @@ export function areNamedAfterStudents(files: readonly Entry[], manifests: readon
 
 function hasLabExport(file: Entry, manifests: readonly Manifest[]): boolean {
   try {
-    const { text } = decodeText(file.read(file.name, submissionLimits.fileBytes).bytes)
+    const { text } = decodeText(file.read(file.name, submissionLimits.fileBytes).bytes, file.name)
     return manifests.some((manifest) => labExportPattern(manifest, languageOfFile(file.name) ?? 'ts').test(text))
   } catch {
     return false // The file is unreadable or too large, so the others decide.

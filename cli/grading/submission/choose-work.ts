@@ -268,6 +268,6 @@ function describeFile({ main, moved, language, files }: Candidate, manifest: Man
   return [
     ...(isRenamed ? [`${main.path} was graded as ${expectedName}`] : []),
     ...[...moved].map(([path, file]) => `${file.path} was graded as ${main.folder}${path}`),
-    ...(encoding === undefined ? [] : [`${main.path} was read as ${encoding} (save it as UTF-8)`]),
+    ...(encoding === 'utf-8' ? [] : [`${main.path} was read as ${encoding} (save it as UTF-8)`]),
   ]
 }

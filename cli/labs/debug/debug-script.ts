@@ -2,7 +2,7 @@ import { SourceMap } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { bundleScript } from '../../../compiler/labs/bundle.ts'
-import { readText } from '../../../shared/read-text.ts'
+import { readLabText } from '../../../compiler/labs/lab-file.ts'
 import { isLibrarySource, toInlineComment, withRealPaths } from '../../grading/lab/real-paths.ts'
 
 export interface DebugScript {
@@ -46,5 +46,5 @@ export async function buildDebugScript(dir: string, file: string): Promise<Debug
 }
 
 function readSource(url: string): string {
-  return readText(fileURLToPath(url))
+  return readLabText(fileURLToPath(url))
 }

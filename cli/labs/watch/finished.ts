@@ -6,7 +6,7 @@ import type { Measurement } from '@peerlab/engine/judging'
 import type { ReferenceResult } from '../../grading/grader-messages.ts'
 import { labPredictions } from '../../grading/lab/lab-data.ts'
 import { adaptCommands, type Output } from '../../shared/output.ts'
-import { readText } from '../../../shared/read-text.ts'
+import { readLabText } from '../../../compiler/labs/lab-file.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import { withoutMarkers } from '../starter/markers.ts'
@@ -99,7 +99,7 @@ export function besideReference({ id, files }: Manifest, columns: number): strin
     .map((file) => {
       const read = (dir: string, clean = (text: string) => text): string[] => {
         const path = join(dir, file)
-        return existsSync(path) ? clean(readText(path)).trimEnd().split(/\r?\n/) : []
+        return existsSync(path) ? clean(readLabText(path)).trimEnd().split(/\r?\n/) : []
       }
       const reference = read(solution, withoutMarkers)
       return sideBySide([`your ${file}`, ...read(work)], [`reference solution`, ...reference], columns)

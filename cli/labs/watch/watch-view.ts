@@ -7,7 +7,7 @@ import type { LabText } from '../../../course/labs/lab-text.ts'
 import type { Outdated } from '../../../course/labs/passes.ts'
 import { taskPlace } from '../../../course/labs/task-place.ts'
 import type { WatchFailure } from '../../../course/labs/watch-state.ts'
-import { readText } from '../../../shared/read-text.ts'
+import { readLabText } from '../../../compiler/labs/lab-file.ts'
 import type { FailureDetails } from '../../grading/failure-details.ts'
 import type { ReferenceResult } from '../../grading/grader-messages.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
@@ -136,7 +136,7 @@ function starterNotice({ id, tasks }: Manifest, current: number, source: string 
 function readSource(manifest: Manifest): string | undefined {
   const directory = dirname(fileToEdit(manifest, 'ts'))
   try {
-    return manifest.files.map((file) => readText(join(directory, file))).join('\n')
+    return manifest.files.map((file) => readLabText(join(directory, file))).join('\n')
   } catch {
     // The check reports a file that's missing or unreadable.
     return undefined
@@ -150,7 +150,7 @@ export function findPlace(
 ): CodePlace {
   const main = fileToEdit(manifest, language)
   const pathOf = (file: string): string => join(dirname(main), printable(file))
-  const read = (file: string) => (existsSync(pathOf(file)) ? readText(pathOf(file)) : undefined)
+  const read = (file: string) => (existsSync(pathOf(file)) ? readLabText(pathOf(file)) : undefined)
   const files = language === 'ts' ? manifest.files : [basename(main)]
   const { file, line, ranges, isFallback } = taskPlace(
     { ...manifest, files },

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
 import { accessSync, constants, existsSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, sep } from 'node:path'
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { readPassedInBrowser, saveBrowserProgress } from '../../../course/labs/browser-progress.ts'
 import { messageOf } from '../../../shared/contain.ts'
-import { decodeText } from '../../../shared/decode-text.ts'
+import { isUtf8 } from '../../../shared/decode-text.ts'
 import { readBytes } from '../../../shared/read-text.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { hashFile } from '../../../course/labs/hash-file.ts'
@@ -21,13 +22,13 @@ import { labsFolder, manifestFiles } from '../../grading/lab/lab-folders.ts'
 import { findManifest, type Manifest } from '../../grading/lab/manifest.ts'
 import { saveStarters } from '../../grading/lab/starter.ts'
 import { languageNames } from '../../grading/languages/language.ts'
+import { decodeLabFile } from '../../migrations/labs/mixed-encodings.ts'
 import { workspaceRoot } from '../../shared/project.ts'
 import { labLanguage } from '../languages/lab-language.ts'
 import { keepLanguage } from '../languages/use-language.ts'
 import { currentDigest } from '../outdated.ts'
 import { ProgressFile } from '../progress.ts'
 import { backUp } from './back-up.ts'
-import { encodeEdit, hasLegacyEncoding } from './encode-edit.ts'
 
 /** Gives the practice site the student's progress, and the files that each lab's manifest lists. */
 export class DiskWorkspace implements LabWorkspace {
@@ -123,32 +124,40 @@ function readFiles(manifest: Manifest): { files: Record<string, string>; legacyE
   for (const name of manifest.files) {
     const path = resolveFile(manifest, name)
     if (!existsSync(path)) continue
-    const bytes = readBytes(path)
-    files[name] = decodeText(bytes).text.replaceAll(/\r\n?/g, '\n')
-    if (hasLegacyEncoding(bytes)) legacyEncoded.push(name)
+    const { text, encoding } = decodeLabFile(readBytes(path), name)
+    files[name] = withLineFeeds(text)
+    if (!encoding.startsWith('utf-')) legacyEncoded.push(name)
   }
   return { files, legacyEncoded }
 }
 
-/** Checks every file before it backs up or writes any of them. */
+/** Saves the changed files as UTF-8. Checks every file before it backs up or writes any of them. */
 function writeFiles(
   manifest: Manifest,
   files: SharedWork['files'],
   { needsBackup }: Pick<LabWrite, 'needsBackup'>,
 ): void {
-  const edits = Object.entries(files).map(([name, text]) => {
+  const edits = Object.entries(files).flatMap(([name, text]) => {
     const path = resolveFile(manifest, name)
-    if (!existsSync(path)) return { path, bytes: Buffer.from(text), isLossy: false }
+    if (!existsSync(path)) return { path, text, isLossy: false }
     accessSync(path, constants.W_OK) // A rename would replace even a read-only file.
-    const edit = encodeEdit(readBytes(path), text)
-    // The page may never have seen a helper that it replaces, so its History can't be the backup.
-    return { path, ...edit, isLossy: edit.isLossy || !manifest.files.includes(name) }
+    const bytes = readBytes(path)
+    const previous = decodeLabFile(bytes, name).text
+    if (withLineFeeds(previous) === withLineFeeds(text)) return []
+    const mark = getBOMEncoding(bytes) === null ? '' : '\uFEFF'
+    const lineEnding = previous.includes('\r\n') ? '\r\n' : '\n'
+    // The page may have shown a code page's letters wrongly, and may never have seen a helper that it replaces. In
+    // either case, its History can't be the backup.
+    const isLossy = !isUtf8(bytes) || !manifest.files.includes(name)
+    return { path, text: mark + withLineFeeds(text).replaceAll('\n', lineEnding), isLossy }
   })
   saveStarters(manifest)
   if (needsBackup || edits.some(({ isLossy }) => isLossy)) backUp(manifest.id, Object.keys(files))
-  for (const { path, bytes } of edits) writeAtomically(path, bytes)
+  for (const { path, text } of edits) writeAtomically(path, text)
   keepLanguage(manifest, 'ts')
 }
+
+const withLineFeeds = (text: string): string => text.replaceAll(/\r\n?/g, '\n')
 
 /** Throws unless the file is the lab's own or can be a helper, and it's really inside the lab's directory. */
 function resolveFile({ id, files }: Manifest, name: string): string {

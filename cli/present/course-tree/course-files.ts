@@ -104,7 +104,7 @@ function referencesOf(root: string, path: string, bytes: Buffer): readonly strin
 function separateHints(files: Map<string, Buffer>): void {
   for (const [path, original] of files) {
     if (!/^labs\/[^/]+\/manifest\.json$/.test(path)) continue
-    const manifest = JSON.parse(decodeText(original).text) as Manifest
+    const manifest = JSON.parse(decodeText(original, path).text) as Manifest
     if (!manifest.tasks.some(({ hints }) => hints)) continue
     const tasks = manifest.tasks.map((task) => ({ ...task, hints: undefined }))
     files.set(`labs/${manifest.id}/${manifestWithHints}`, original)

@@ -3,7 +3,8 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import { basename, dirname, extname, isAbsolute, join, sep } from 'node:path'
 import { decodeText } from '../../../shared/decode-text.ts'
 import { fileKinds, megabyte, type FileKind } from '../../../shared/file-limits.ts'
-import { FileRefused, readBytes } from '../../../shared/read-text.ts'
+import { FileRefused } from '../../../shared/file-refused.ts'
+import { readBytes } from '../../../shared/read-text.ts'
 import { planFilesPath, type PlanFile } from '../../../stage/protocol/presentation.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { quotePath } from '../../shared/yaml-file.ts'
@@ -60,7 +61,7 @@ export class PlanFiles {
   readonly unresolvedLinks: PlanLink[] = []
 
   text(path: string, kind: FileKind, fail: Fail): string {
-    const { text } = decodeText(this.#read(path, kind, fail))
+    const { text } = decodeText(this.#read(path, kind, fail), path)
     if (text.includes('\0') || text.startsWith('{\\rtf'))
       throw fail(`${quotePath(path)} isn't a plain text file.`, 'Save it as plain text, in UTF-8.')
     // Slides may be large because of embedded images, which cost little to parse.

@@ -29,7 +29,7 @@ export interface Config extends ScoreSetup {
 export function readConfig(path: string): Config {
   const fix = 'To create one, run: npx peerlab score --example config.json'
   if (!existsSync(path)) throw new UsageError(`There's no file at ${path}.`, fix)
-  const { text } = decodeText(readInput(path, fileKinds.scoreConfig, fix))
+  const { text } = decodeText(readInput(path, fileKinds.scoreConfig, fix), path)
   try {
     return parseConfig(text)
   } catch (error) {

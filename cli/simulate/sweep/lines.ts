@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs'
-import { detectUtf16 } from '../../../shared/decode-text.ts'
+import { readByteOrderMark } from '../../../shared/decode-text.ts'
 
 /** Far longer than any sweep record. This protects us from reading a file with no newlines into memory. */
 const maxLineBytes = 1 << 20
@@ -39,9 +39,8 @@ export async function forEachLine(
   for await (const chunk of readChunks(path)) {
     signal?.throwIfAborted()
     if (start + pending.length === 0) {
-      const utf16 = detectUtf16(chunk)
-      isUtf16 = utf16 !== undefined
-      const decoder = new TextDecoder(utf16)
+      const decoder = new TextDecoder(readByteOrderMark(chunk, path))
+      isUtf16 = decoder.encoding !== 'utf-8'
       if (isUtf16) toUtf8 = (part) => Buffer.from(decoder.decode(part, { stream: true }))
     }
     const bytes = Buffer.concat([pending, toUtf8(chunk)])

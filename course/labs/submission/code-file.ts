@@ -1,13 +1,12 @@
-import { decodeText } from '../../../shared/decode-text.ts'
+import { decodeLabFile } from '../../../cli/migrations/labs/mixed-encodings.ts'
+import type { DecodedText } from '../../../shared/decode-text.ts'
+import { FileRefused } from '../../../shared/file-refused.ts'
 import type { Entry } from './entry.ts'
 
 /** A file or a program is unreadable or too large. The message is for the student. */
 export class UnusableCode extends Error {}
 
-export interface CodeText {
-  readonly text: string
-  /** Set only if the file isn't UTF-8. */
-  readonly encoding?: string
+export interface CodeText extends DecodedText {
   /** The modification time, in ms since 1970. */
   readonly time: number
   /** The file's size in bytes. */
@@ -53,9 +52,9 @@ export class CodeFile {
   #read(): CodeText {
     try {
       const { bytes, time } = this.entry.read(this.path, this.#maxBytes)
-      return { ...decodeText(bytes), time, length: bytes.length }
+      return { ...decodeLabFile(bytes, this.path), time, length: bytes.length }
     } catch (error) {
-      const { message } = error as Error
+      const message = error instanceof FileRefused ? error.toClause() : (error as Error).message
       const namesFile = message.startsWith(`${this.path} `)
       const problem = namesFile ? message : `couldn't read ${this.path}: ${messageWithoutPaths(error)}`
       throw new UnusableCode(problem, { cause: error })

@@ -3,6 +3,7 @@
  * package when the first demo loaded, it would reload the page, even in the middle of an export.
  */
 export const demoDependencies = [
+  '@exodus/bytes/encoding-browser.js',
   '@noble/ciphers/chacha.js',
   '@noble/curves/ed25519.js',
   '@noble/curves/nist.js',

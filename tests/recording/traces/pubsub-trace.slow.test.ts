@@ -198,6 +198,10 @@ test('corrects clock skew so that the delays are close to the true values', asyn
   expect(Math.abs(found.p99 - real.p99)).toBeLessThan(30)
 })
 
+test('says that a file is in UTF-16 without a byte order mark', async () => {
+  await expect(read([Buffer.from(files[0]!, 'utf16le')])).rejects.toThrow('node0.json is UTF-16 without a byte order')
+})
+
 test('reads the same trace regardless of whitespace, encoding, and escaping', async () => {
   const trace = await read(files)
   expect(trace.rpcs.sent).toBeGreaterThan(100)

@@ -20,7 +20,7 @@ const unsupportedFormats: readonly (readonly [name: string, pattern: RegExp])[] 
 /** Throws a {@link GraphError} if the file is malformed or in an unsupported format. */
 export function readGraph(bytes: Buffer): GraphFile {
   const content = decompress(bytes)
-  const text = decodeText(content, declaredEncoding(content)).text.replace(/\r\n?/g, '\n')
+  const text = decodeText(content, 'The topology file', declaredEncoding(content)).text.replace(/\r\n?/g, '\n')
   if (/^\s*<(?:[?!]|[\w:]+(?:\s|>\s*<))/.test(text)) return readGraphml(text)
   if (isGml(text)) return readGml(text)
   const [format] = unsupportedFormats.find(([, pattern]) => pattern.test(text.slice(0, 4096))) ?? []

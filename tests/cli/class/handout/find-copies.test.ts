@@ -27,6 +27,7 @@ it.each([
   ['a commented-out copy', starter + solution.replace(/^/gm, '// ')],
   ['an HTML block', `<pre><code>${solution.replaceAll('<', '&lt;').replaceAll('>', '&gt;')}</code></pre>`],
   ['a UTF-16 file', Buffer.from(`\uFEFF${solution}`, 'utf16le')],
+  ['a UTF-16 file without a byte order mark', Buffer.from(solution, 'utf16le')],
   ['a source map', JSON.stringify({ version: 3, sourcesContent: [solution] })],
   ['a tarball', gzipSync(tar)],
   ['a ZIP file', zipSync({ 'relay.ts': Buffer.from(solution) })],

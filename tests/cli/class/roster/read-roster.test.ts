@@ -35,7 +35,6 @@ describe('readRoster', () => {
   it.each<[how: string, content: string | Uint8Array]>([
     ['with a byte order mark', `\ufeff${text}`],
     ['in UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
-    ['in UTF-16 without a byte order mark', Buffer.from(text, 'utf16le')],
     ['in big-endian UTF-16', swapped(Buffer.from(`\ufeff${text}`, 'utf16le'))],
     ['in Windows-1252', Buffer.from(text, 'latin1')],
     ['with semicolons', table(';')],

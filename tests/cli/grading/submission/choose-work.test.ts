@@ -331,6 +331,13 @@ test("says which encoding it read, if a file isn't UTF-8", async () => {
   expect(remarks).toEqual([expect.stringMatching(/^gossip\.ts was read as utf-16.* \(save it as UTF-8\)$/i)])
 })
 
+test("says why it can't read a file in UTF-16 without a byte order mark", async () => {
+  expect(await choose({ 'gossip.ts': Buffer.from(ts(1), 'utf16le') })).toMatchObject({
+    missing: 'unclear',
+    reason: 'gossip.ts is UTF-16 without a byte order mark (save it as UTF-8)',
+  })
+})
+
 test("the message board's files are never taken for a lab's", async () => {
   const tree = { 'labs/03-gossip/gossip.ts': ts(1), 'labs/message-board/src/gossip.ts': ts(3) }
   const { files } = await scanSubmission(folderOf(tree))

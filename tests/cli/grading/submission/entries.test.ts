@@ -114,7 +114,6 @@ describe('reading a ZIP archive', () => {
 
   it.each<[encoding: string, name: Buffer]>([
     ['UTF-8', Buffer.from('Zoë Ødegård')],
-    ['Windows-1252', Buffer.from('Zoë Ødegård', 'latin1')],
     [
       'the DOS code page that Windows uses',
       Buffer.from([0x5a, 0x6f, 0x89, 0x20, 0x9d, 0x64, 0x65, 0x67, 0x86, 0x72, 0x64]),

@@ -31,8 +31,6 @@ async function prepareWrite(changes: Partial<SharedWork> = {}): Promise<LabWrite
 test.each<[string, (text: string) => Buffer]>([
   ['LF', (text) => Buffer.from(text)],
   ['CRLF and a byte order mark', (text) => Buffer.from(`\uFEFF${text}`.replaceAll('\n', '\r\n'))],
-  ['UTF-16LE', (text) => Buffer.from(`\uFEFF${text}`.replaceAll('\n', '\r\n'), 'utf16le')],
-  ['UTF-16BE', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
 ])('reads and writes a file with %s, without a backup', async (_, encode) => {
   writeFileSync(path, encode('übrig\nöld\n'))
   expect(await disk.read([lab])).toMatchObject([
@@ -43,18 +41,21 @@ test.each<[string, (text: string) => Buffer]>([
   expect(existsSync(join(stateDir, 'backups'))).toBe(false)
 })
 
-test('in a legacy encoding, unchanged lines keep their bytes, and the file is backed up before one changes', async () => {
-  const cyrillic = Buffer.from('eff0e8e2e5f20a', 'hex')
-  const shown = 'ïðèâåò\n'
-  writeFileSync(path, Buffer.concat([Buffer.from('old\n'), cyrillic]))
-  await disk.write(await prepareWrite({ files: { 'gossip.ts': `мир\n${shown}` } }))
-  const edited = Buffer.concat([Buffer.from('мир\n'), cyrillic])
-  expect(readFileSync(path)).toEqual(edited)
-  expect(await disk.read([lab])).toMatchObject([
-    { work: { files: { 'gossip.ts': `мир\n${shown}` } }, legacyEncoded: ['gossip.ts'] },
-  ])
-  await disk.write(await prepareWrite({ files: { 'gossip.ts': `мир\n// ${shown}` } }))
-  expect(namesIn('.peerlab', 'backups').map(readBackup)).toEqual([edited])
+test.each([
+  ['UTF-16', Buffer.from('\uFEFFübrig\nмир\n', 'utf16le'), '\uFEFF', []],
+  ['mixed encodings', Buffer.concat([Buffer.from('übrig\n', 'latin1'), Buffer.from('мир\n')]), '', ['gossip.ts']],
+])('backs up a file in %s, and saves it as UTF-8', async (_, bytes, mark, legacyEncoded) => {
+  writeFileSync(path, bytes)
+  expect(await disk.read([lab])).toMatchObject([{ work: { files: { 'gossip.ts': 'übrig\nмир\n' } }, legacyEncoded }])
+  await disk.write(await prepareWrite({ files: { 'gossip.ts': 'übrig\nмир\nnée\n' } }))
+  expect(readFileSync(path, 'utf8')).toBe(`${mark}übrig\nмир\nnée\n`)
+  expect(namesIn('.peerlab', 'backups').map(readBackup)).toEqual([bytes])
+})
+
+test("doesn't convert a file in a code page until it's edited", async () => {
+  writeFileSync(path, 'née\r\n', 'latin1')
+  await disk.write(await prepareWrite())
+  expect(readFileSync(path, 'latin1')).toBe('née\r\n')
 })
 
 test('leaves a missing file out of the snapshot, and can write it again', async () => {
