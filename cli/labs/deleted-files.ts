@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { legacyHookDecode } from '@exodus/bytes/encoding-browser.js'
 import { isReleasedStarter } from '../../course/labs/released-starters.ts'
 import { blobId, readGitBlob } from '../../course/labs/starter.ts'
-import { readText } from '../../shared/read-text.ts'
+import { readBytes } from '../../shared/read-text.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
 import { formatArgument } from '../shared/format.ts'
@@ -31,7 +32,9 @@ function describeCopies({ id, starter }: Manifest, file: string): string[] {
     lines.push(`To restore your version from Git, run: git restore ${shown(dir)}`)
   else if (isWork(readGitBlob(dir, `HEAD:./${file}`)))
     lines.push(`To restore your version from Git, run: git checkout HEAD -- ${shown(dir)}`)
-  const backup = listBackups(id).findLast((each) => existsSync(join(each, file)) && isWork(readText(join(each, file))))
+  // A reset also backs up a file that we refuse to decode.
+  const hasWork = (path: string): boolean => existsSync(path) && isWork(legacyHookDecode(readBytes(path)))
+  const backup = listBackups(id).findLast((each) => hasWork(join(each, file)))
   if (backup !== undefined)
     lines.push(`To restore the latest backup of your work, run: cp ${shown(backup)} ${shown(dir)}`)
   return lines

@@ -1,9 +1,8 @@
 import { dirname, resolve } from 'node:path'
-import { decodeText } from '../../../shared/decode-text.ts'
 import { fileKinds } from '../../../shared/file-limits.ts'
 import { maxPoints, readManifests } from '../../grading/lab/manifest.ts'
 import { UsageError } from '../../shared/failure.ts'
-import { readInput } from '../../shared/read-input.ts'
+import { decodeInput, readInput } from '../../shared/read-input.ts'
 import { errorAt, parseYaml, quote, type YamlValue } from '../../shared/yaml-file.ts'
 import { checkEncoding, checkZone, parseDateOrder } from '../parse-options.ts'
 import { offsetOf } from '../roster/timestamps.ts'
@@ -55,7 +54,7 @@ const reservedNames =
 
 /** Parses a class file without opening the files that it refers to. Throws a usage error with the line and the fix. */
 export function readClassFile(path: string): ClassFile {
-  const root = parseYaml(path, decodeText(readInput(path, fileKinds.classFile, 'Check the path.'), path).text)
+  const root = parseYaml(path, decodeInput(readInput(path, fileKinds.classFile, 'Check the path.'), path).text)
   const fields = root.fields(classKeys, 'To write a file to start from, run: npx peerlab class init <dir>')
   const { roster, key, out, timeZone, dateOrder, encoding, columns, late } = fields
   if (roster === undefined) throw root.error('The class has no "roster".', 'Add a line such as: roster: roster.csv')

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
-import { decodeText, type DecodedText } from '../../../shared/decode-text.ts'
+import type { DecodedText } from '../../../shared/decode-text.ts'
 import { fileKinds, structureLimits } from '../../../shared/file-limits.ts'
 import { UsageError } from '../../shared/failure.ts'
-import { readInput } from '../../shared/read-input.ts'
+import { decodeInput, readInput } from '../../shared/read-input.ts'
 
 export interface CsvSource {
   readonly file: string
@@ -12,7 +12,7 @@ export interface CsvSource {
   readonly hint: string
 }
 
-/** Reads a file as {@link decodeText} does. Throws if it's unreadable, too large, or a spreadsheet workbook. */
+/** Reads a file as {@link decodeInput} does. Throws if it's unreadable, too large, or a spreadsheet workbook. */
 export function readCsvText({ file, noun, hint }: CsvSource, codePage?: string): DecodedText {
   if (!existsSync(file))
     throw new UsageError(`Couldn't find the ${noun} ${file}.`, `Save it there, or correct the path. ${hint}`)
@@ -23,7 +23,7 @@ export function readCsvText({ file, noun, hint }: CsvSource, codePage?: string):
       'Open it in your spreadsheet app and save it as "CSV UTF-8".',
     )
   }
-  const decoded = decodeText(bytes, file, codePage)
+  const decoded = decodeInput(bytes, file, codePage)
   if (hasTooManyLines(decoded.text))
     throw new UsageError(
       `The ${noun} ${file} has more than ${structureLimits.lines.toLocaleString('en-US')} lines.`,

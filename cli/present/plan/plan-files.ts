@@ -1,10 +1,9 @@
 import { hash } from 'node:crypto'
 import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import { basename, dirname, extname, isAbsolute, join, sep } from 'node:path'
-import { decodeText } from '../../../shared/decode-text.ts'
 import { fileKinds, megabyte, type FileKind } from '../../../shared/file-limits.ts'
 import { FileRefused } from '../../../shared/file-refused.ts'
-import { readBytes } from '../../../shared/read-text.ts'
+import { readBytes, readText } from '../../../shared/read-text.ts'
 import { planFilesPath, type PlanFile } from '../../../stage/protocol/presentation.ts'
 import { didYouMean } from '../../shared/suggest.ts'
 import { quotePath } from '../../shared/yaml-file.ts'
@@ -61,7 +60,7 @@ export class PlanFiles {
   readonly unresolvedLinks: PlanLink[] = []
 
   text(path: string, kind: FileKind, fail: Fail): string {
-    const { text } = decodeText(this.#read(path, kind, fail), path)
+    const text = this.#read(path, fail, () => readText(path, kind))
     if (text.includes('\0') || text.startsWith('{\\rtf'))
       throw fail(`${quotePath(path)} isn't a plain text file.`, 'Save it as plain text, in UTF-8.')
     // Slides may be large because of embedded images, which cost little to parse.
@@ -96,16 +95,16 @@ export class PlanFiles {
   }
 
   #publish(path: string, type: string, kind: FileKind, fail: Fail): string {
-    const bytes = this.#read(path, kind, fail)
+    const bytes = this.#read(path, fail, () => readBytes(path, kind))
     const name = hash('sha256', bytes).slice(0, 16) + extname(path).toLowerCase()
     this.published.set(name, { type, bytes })
     return planFilesPath + name
   }
 
-  #read(path: string, kind: FileKind, fail: Fail): Uint8Array {
+  #read<Content>(path: string, fail: Fail, read: () => Content): Content {
     if (existsSync(path)) this.paths.push(path)
     try {
-      return readBytes(path, kind)
+      return read()
     } catch (error) {
       if (error instanceof FileRefused) throw fail(error.message, error.fix)
       const { code = '', message } = error as NodeJS.ErrnoException

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readRoster } from '../../../../cli/class/roster/read-roster.ts'
 import type { Roster, RosterOptions } from '../../../../cli/class/roster/roster.ts'
+import { UsageError } from '../../../../cli/shared/failure.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
 const folder = createTempDir()
@@ -31,6 +32,10 @@ const withDates = (extension: string, ...handedIn: readonly string[]): string =>
 
 describe('readRoster', () => {
   const { students } = read(text)
+
+  it('refuses UTF-16 without a byte order mark as a usage error', () => {
+    expect(() => read(Buffer.from(text, 'utf16le'))).toThrow(UsageError)
+  })
 
   it.each<[how: string, content: string | Uint8Array]>([
     ['with a byte order mark', `\ufeff${text}`],
