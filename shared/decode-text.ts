@@ -13,21 +13,12 @@ export interface DecodedText {
  * detect the code page, because statistical detectors misread short rosters.
  *
  * @param name what an error message calls the file
- * @throws FileRefused as {@link readByteOrderMark} does
- */
-export function decodeText(bytes: Uint8Array, name: string, codePage = 'windows-1252'): DecodedText {
-  const encoding = readByteOrderMark(bytes, name) ?? (isUtf8(bytes) ? 'utf-8' : codePage)
-  return { text: legacyHookDecode(bytes, encoding), encoding }
-}
-
-/**
- * Returns the encoding that a file's first bytes declare, if any.
- *
  * @throws FileRefused if the file is UTF-16 without a mark, which would otherwise pass for UTF-8
  */
-export function readByteOrderMark(start: Uint8Array, name: string): string | undefined {
-  if (isUnmarkedUtf16(start)) throw new FileRefused(`${name} is UTF-16 without a byte order mark.`, 'Save it as UTF-8.')
-  return getBOMEncoding(start) ?? undefined
+export function decodeText(bytes: Uint8Array, name: string, codePage = 'windows-1252'): DecodedText {
+  if (isUnmarkedUtf16(bytes)) throw new FileRefused(`${name} is UTF-16 without a byte order mark.`, 'Save it as UTF-8.')
+  const encoding = getBOMEncoding(bytes) ?? (isUtf8(bytes) ? 'utf-8' : codePage)
+  return { text: legacyHookDecode(bytes, encoding), encoding }
 }
 
 /** In UTF-16, each ASCII character comes with a zero byte. */

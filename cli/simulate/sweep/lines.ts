@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs'
-import { readByteOrderMark } from '../../../shared/decode-text.ts'
+import { decodeText } from '../../../shared/decode-text.ts'
 
 /** Far longer than any sweep record. This protects us from reading a file with no newlines into memory. */
 const maxLineBytes = 1 << 20
@@ -39,7 +39,7 @@ export async function forEachLine(
   for await (const chunk of readChunks(path)) {
     signal?.throwIfAborted()
     if (start + pending.length === 0) {
-      const decoder = new TextDecoder(readByteOrderMark(chunk, path))
+      const decoder = new TextDecoder(decodeText(chunk, path, 'utf-8').encoding)
       isUtf16 = decoder.encoding !== 'utf-8'
       if (isUtf16) toUtf8 = (part) => Buffer.from(decoder.decode(part, { stream: true }))
     }
