@@ -1,4 +1,3 @@
-import { isUtf8 } from 'node:buffer'
 import { crc32, inflateRawSync } from 'node:zlib'
 import { fromBufferPromise, type Entry } from 'yauzl'
 import { sanitizePath } from '../../../course/labs/submission/entry.ts'
@@ -89,8 +88,13 @@ function corruptError(cause?: unknown): Error {
 const codePage850 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0'
 
-/** Many tools write UTF-8 names without setting ZIP's UTF-8 flag. The Encoding Standard has no decoder for code page 850. */
+/**
+ * Many tools write UTF-8 names without setting ZIP's UTF-8 flag. If a name isn't valid UTF-8, a byte from 0x80 to 0xBF
+ * suggests code page 850, because Windows-1252 has almost no letters in that range.
+ */
 function decodeName(name: Buffer): string {
-  if (isUtf8(name)) return name.toString()
+  const text = name.toString('utf8')
+  if (!text.includes('\ufffd')) return text
+  if (!name.some((byte) => byte >= 0x80 && byte < 0xc0)) return new TextDecoder('windows-1252').decode(name)
   return [...name].map((byte) => (byte < 0x80 ? String.fromCharCode(byte) : codePage850[byte - 0x80]!)).join('')
 }
