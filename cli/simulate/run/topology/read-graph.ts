@@ -45,10 +45,10 @@ function decompress(bytes: Buffer): Buffer {
 function declaredEncoding(bytes: Buffer): string | undefined {
   const label = /^<\?xml[^>]*encoding\s*=\s*["']([\w-]+)/.exec(bytes.toString('latin1', 0, 200))?.[1]
   try {
-    // If the file declares a Unicode encoding but isn't valid Unicode, let decodeText detect the encoding.
+    // If the file declares a Unicode encoding but isn't valid Unicode, it gets the default code page.
     return label === undefined || /^utf/i.test(label) ? undefined : new TextDecoder(label).encoding
   } catch {
-    // TextDecoder doesn't know this encoding, so let decodeText detect one.
+    // TextDecoder doesn't know this encoding, so the file gets the default code page.
     return undefined
   }
 }
