@@ -8,7 +8,7 @@ const minusZero = '-0'
 /** Unpadded base64url is the fastest for JSON, because no character needs escaping. */
 const base64url = { alphabet: 'base64url', omitPadding: true }
 
-/** Our types stop at ES2024, because that's what browsers have. A subclass can't override a method that's called this way. */
+/** The pages' types stop at ES2024, but their workers polyfill these. A subclass can't override a method that's called this way. */
 const base64 = Uint8Array as unknown as {
   readonly prototype: { toBase64(this: Uint8Array, options: object): string }
   fromBase64(text: string, options: object): Uint8Array

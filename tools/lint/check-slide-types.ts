@@ -16,7 +16,8 @@ const require = createRequire(import.meta.url)
 const ts = require('typescript') as typeof TypeScript
 const vue = require('@vue/language-core') as typeof Vue
 
-const projectDir = resolve(process.argv[2] ?? join(import.meta.dirname, '..', '..', 'slides'))
+const projectRoot = join(import.meta.dirname, '..', '..')
+const projectDir = resolve(process.argv[2] ?? join(projectRoot, 'slides'))
 const config = withSlashes(join(projectDir, 'tsconfig.json'))
 const { options, vueOptions } = vue.createParsedCommandLine(ts, ts.sys, config)
 const plugin = vue.createVueLanguagePlugin(ts, options, vueOptions)
@@ -30,7 +31,11 @@ const components = new Map(
     .map((file) => [`${file}.ts`, translate(file)]),
 )
 
-const errors = compile().flatMap(formatDiagnostic)
+/** The theme's plugins import the server, but the root project checks that, with Node's newer built-ins. */
+const nodeOnly = /^(?:cli|stage(?!\/protocol))\//
+const errors = compile()
+  .filter(({ fileName = config }) => !nodeOnly.test(withSlashes(relative(projectRoot, fileName))))
+  .flatMap(formatDiagnostic)
 for (const error of errors) console.log(error)
 process.exitCode = errors.length === 0 ? 0 : 1
 

@@ -22,7 +22,6 @@ describe('determinism rules', () => {
     ["Math['random']()", 'host.random'],
     ['Date.now()', 'host.now'],
     ['new Date()', 'host.now'],
-    ['Temporal.Now.instant()', 'host.now'],
     ['performance.now()', 'host.now'],
     ['globalThis.Date.now()', 'Pass the value as an option'],
     ['setTimeout(f, 1)', 'host.setTimer'],
@@ -60,6 +59,12 @@ describe('determinism rules', () => {
       const messages = await lint(file, `export const f = 1\nexport const x = ${code}`)
       expect(messages, file).toEqual([expect.stringContaining(suggestion)])
     }
+  })
+
+  it.each(simulationFiles)('rejects Temporal in %s and mentions host.now', async (file) => {
+    expect(await lint(file, 'export const x = Temporal.Now.instant()')).toContainEqual(
+      expect.stringContaining('host.now'),
+    )
   })
 
   it.each([
@@ -278,14 +283,51 @@ describe('browser support', () => {
     'new Map().values().map(String)',
     'document.body.showPopover()',
     '/a/v',
+    'new Map().keys().toArray()',
+    'new Map().entries().some(String)',
+    'Iterator.concat([])',
+    'new Map().getOrInsert(1, 2)',
+    "RegExp.escape('a')",
+    'Promise.try(String)',
+    'Error.isError(1)',
+    'Math.sumPrecise([])',
+    "JSON.rawJSON('1')",
+    'new Uint8Array().toHex()',
+    'new Uint8Array().toBase64()',
+    "Uint8Array.fromHex('')",
+    "Uint8Array.fromBase64('')",
+    "Temporal.PlainDate.from('2027-02-08')",
+    'new Date(0).toTemporalInstant()',
+    'new Float16Array()',
+    'new DisposableStack()',
+    'Symbol.dispose',
+    'new ArrayBuffer(1).transfer()',
+    "new Intl.Locale('en').getWeekInfo()",
   ])('rejects %s in browser code', async (code) => {
-    for (const file of ['ui/x.ts', 'labs/03-gossip/contract/x.ts'])
+    for (const file of ['ui/x.ts', 'shared/x.ts', 'stage/protocol/x.ts'])
       expect(await lint(file, `export const x = ${code}`), file).toEqual([expect.stringContaining('Safari 16.4')])
+  })
+
+  it.each([
+    'engine/core',
+    'compiler',
+    'course',
+    'network',
+    'recording',
+    'labs/03-gossip/contract',
+    'solutions/03-gossip',
+  ])('also applies to %s', async (dir) => {
+    expect(await lint(`${dir}/x.ts`, 'export const x = Error.isError(1)')).toEqual([
+      expect.stringContaining('Safari 16.4'),
+    ])
   })
 
   it.each([
     ['cli/x.ts', 'Map.groupBy([], String)'],
     ['ui/x.ts', 'Object.values({}).map(String)'],
+    ['ui/x.ts', 'Array.fromAsync([])'],
+    ['ui/x.ts', 'host.storage.keys().map(String)'],
+    ['ui/x.ts', 'new ArrayBuffer(1).transfer?.()'],
   ])('allows %s to call %s', async (file, code) => {
     expect(await lint(file, `export const x = ${code}`)).toEqual([])
   })
