@@ -112,7 +112,7 @@ function checkTimeZone({ late, lacksZone, spell }: ClassOverview): CliError | un
   if (late === null || !lacksZone) return undefined
   return inputRequiredError(
     "Late penalties depend on the platform's submission times, but those times have no time zone.",
-    `Specify the platform's time zone, as in ${spell('timeZone', new Intl.DateTimeFormat().resolvedOptions().timeZone)}. ${anywayHint}`,
+    `Specify the platform's time zone, as in ${spell('timeZone', Temporal.Now.timeZoneId())}. ${anywayHint}`,
   )
 }
 

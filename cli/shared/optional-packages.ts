@@ -14,7 +14,7 @@ type Versions = { readonly [name: string]: string }
  * doesn't install, so that students get a small download. A clone has all of them.
  */
 export const optionalPackages: { readonly browser: Versions; readonly live: Versions } = {
-  browser: { 'playwright-core': '1.65.1' },
+  browser: { 'playwright-core': '1.66.1' },
   live: Object.fromEntries(
     Object.entries(cli.dependencies).filter(([name]) => /libp2p|multiformats|bittorrent/.test(name)),
   ),

@@ -53,7 +53,7 @@ roster: roster.csv
 # The key from "class new". Hidden tests and exams need it.
 key: ~/peerlab.key
 # The zone of the deadlines, and of submission times that don't name one.
-timeZone: ${new Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'}
+timeZone: ${Temporal.Now.timeZoneId()}
 # Each started day costs this share of the points earned. Remove the line for no penalty.
 late: { rate: 10%/day, max: 50% }
 # Or give each student free late days for the term, which go where they help the most.

@@ -1,6 +1,3 @@
-import { IANAZone } from 'luxon'
-
-const minuteMs = 60_000
 const hourMs = 3_600_000
 
 /**
@@ -36,9 +33,24 @@ const zoneSuffix = new RegExp(
   'i',
 )
 
-/** Whether `Intl` knows an IANA name. */
+/** Whether `Intl` knows a time zone. */
 export function isTimeZone(zone: string): boolean {
-  return IANAZone.isValidZone(zone)
+  try {
+    resolveZone(zone)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Returns the date, time, and offset that a zone's clocks show at a timestamp in ms. */
+export function clockAt(at: number, zone: string): Temporal.ZonedDateTime {
+  const instant = Temporal.Instant.fromEpochMilliseconds(Math.trunc(at))
+  const timeZone = resolveZone(zone)
+  if (!timeZone.startsWith('SystemV/')) return instant.toZonedDateTimeISO(timeZone)
+  // These zones have no IANA name, so only `Intl` knows their offsets.
+  const offset = instant.toLocaleString('en', { timeZone, timeZoneName: 'longOffset' }).slice(-'-05:00'.length)
+  return instant.toZonedDateTimeISO(offset)
 }
 
 export interface ZonedText {
@@ -62,8 +74,7 @@ export function splitZone(text: string): ZonedText {
 
 /**
  * The timestamps that a wall-clock time can stand for in an IANA zone, earliest first. There are two if the time falls
- * in the hour that a daylight saving change skips or repeats. Luxon's `getPossibleOffsets` gives only one for a skipped
- * time, so we couldn't tell that it's ambiguous.
+ * in the hour that a daylight saving change skips or repeats.
  *
  * @param wallClock the wall-clock time, expressed as if it were a UTC timestamp
  */
@@ -82,9 +93,9 @@ export function addDays(at: number, days: number, zone = 'UTC'): number {
   const elapsed = at + days * 24 * hourMs
   const wholeDays = Math.floor(days)
   if (wholeDays === 0) return elapsed
-  const key = `${zone} ${at} ${wholeDays}`
-  const sameTime = sameTimes.get(key) ?? timestampsIn(zone, at + offsetAt(zone, at) + wholeDays * 24 * hourMs).at(-1)!
-  sameTimes.set(key, sameTime)
+  const sameTime = sameTimes.getOrInsertComputed(`${zone} ${at} ${wholeDays}`, () =>
+    timestampsIn(zone, at + offsetAt(zone, at) + wholeDays * 24 * hourMs).at(-1)!,
+  )
   return Math.max(elapsed, sameTime + (days - wholeDays) * 24 * hourMs)
 }
 
@@ -92,5 +103,14 @@ export function addDays(at: number, days: number, zone = 'UTC'): number {
 const sameTimes = new Map<string, number>()
 
 function offsetAt(zone: string, at: number): number {
-  return Math.round(IANAZone.create(zone).offset(at) * minuteMs)
+  return clockAt(at, zone).offsetNanoseconds / 1e6
+}
+
+/** Creating a format is slow. */
+const resolvedZones = new Map<string, string>()
+
+/** `Intl` accepts names that Temporal doesn't, such as PST and IST, and converts them to IANA names. */
+function resolveZone(zone: string): string {
+  const resolve = (timeZone: string): string => new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone
+  return resolvedZones.getOrInsertComputed(zone, resolve)
 }

@@ -1,8 +1,6 @@
+import { clockAt } from '../roster/time-zones.ts'
 import { minuteMs, parseTimestamp } from '../roster/timestamps.ts'
 import type { SubmissionTime } from '../submissions/lab-submission.ts'
-
-/** Creating a format takes far longer than using it. */
-const formats = new Map<string, Intl.DateTimeFormat>()
 
 /** Formats a timestamp in ms since 1970 as in `2027-02-08 23:59`, in an IANA time zone. */
 export function formatTime(timestamp: number, timeZone = 'UTC'): string {
@@ -10,11 +8,7 @@ export function formatTime(timestamp: number, timeZone = 'UTC'): string {
 }
 
 function formatWithSeconds(timestamp: number, timeZone: string): string {
-  // Swedish dates are in ISO 8601 order.
-  const format =
-    formats.get(timeZone) ?? new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'medium' })
-  formats.set(timeZone, format)
-  return format.format(timestamp)
+  return clockAt(timestamp, timeZone).toPlainDateTime().toString({ smallestUnit: 'second' }).replace('T', ' ')
 }
 
 /** Returns the shortest text that means exactly this deadline in that zone. */

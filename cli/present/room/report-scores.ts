@@ -55,7 +55,7 @@ export async function reportScores(context: Context, file: string, log: Submissi
     out.line("Every lab counts toward everyone's total, so remove any from --labs that you didn't assign.")
   const command = [
     `npx peerlab class grade ${path('submissions.zip')} --roster ${path('roster.csv')}`,
-    `--labs ${formatArgument(labs.join())} --time-zone ${new Intl.DateTimeFormat().resolvedOptions().timeZone}`,
+    `--labs ${formatArgument(labs.join())} --time-zone ${Temporal.Now.timeZoneId()}`,
     // Without --anyway, one version that's only commented-out code would withhold its owner's grade.
     `--anyway --out ${path('grades')}`,
   ]

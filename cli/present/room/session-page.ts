@@ -166,5 +166,6 @@ function labSection({ labs }: SessionRecord): Markup {
     </div>`
 }
 
-const dayOf = (date: Date): string => date.toLocaleDateString('en-CA')
+const dayOf = (date: Date): string =>
+  new Temporal.PlainDate(date.getFullYear(), date.getMonth() + 1, date.getDate()).toString()
 const timeOf = (date: Date): string => date.toTimeString().slice(0, 5)
