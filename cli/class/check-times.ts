@@ -153,13 +153,13 @@ function describeUnusedTimes(download: ReadDownload, uploads: readonly LabSubmis
         )
       continue
     }
-    if ([...byLab.values()].every((work) => timeOf(work).setWhile !== undefined)) continue
+    if (byLab.values().every((work) => timeOf(work).setWhile !== undefined)) continue
     const options = Array.from(byLab.values(), (work) => setTimeOption(work, handedIn, timeZone))
     const details = [
       explainUnusedTime(listed),
       `to give it to their latest upload, grade again with ${options.join(' ')}`,
     ]
-    const isEarlier = [...byLab.values()].some((work) => handedIn < (timeOf(work).at ?? 0))
+    const isEarlier = byLab.values().some((work) => handedIn < (timeOf(work).at ?? 0))
     // If it's later, it may be the time of a resubmission that has yet to be downloaded.
     const about = { student: row, details }
     messages.push(

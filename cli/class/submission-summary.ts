@@ -36,7 +36,7 @@ export function summarizeSubmissions(overview: ClassOverview): Message[] {
 }
 
 function describeLabs({ counted: { studentCounts }, labsSpecified, grades }: ClassOverview): string {
-  if ([...studentCounts.values()].every((count) => count === 0)) return 'Found no work beyond the starter code.'
+  if (studentCounts.values().every((count) => count === 0)) return 'Found no work beyond the starter code.'
   // The counts leave out teammates who uploaded nothing themselves.
   const role = grades.all.some(({ student }) => student.group !== '') ? 'uploaded by ' : ''
   const labs = [...studentCounts].map(([lab, count]) => `${lab} (${role}${formatCount(count, 'students')})`)

@@ -30,7 +30,7 @@ export function getOrCreateKey(dir: string): Uint8Array {
   const file = join(dir, 'node.key')
   if (!existsSync(file)) writeAtomically(file, `${randomBytes(32).toString('hex')}\n`, { mode: 0o600 })
   const hex = readText(file, fileKinds.key).trim()
-  if (/^[\da-f]{64}$/i.test(hex)) return new Uint8Array(Buffer.from(hex, 'hex'))
+  if (/^[\da-f]{64}$/i.test(hex)) return Uint8Array.fromHex(hex)
   throw new ExecutionError(
     `${file} doesn't contain a key of 64 hex digits.`,
     'Restore the file, or delete it to give your node a new identity.',

@@ -6,9 +6,8 @@ const numberFormats = new Map<number, Intl.NumberFormat>()
 
 /** Formats a number as in `1,234.5`, with at most `decimals` decimal places. */
 export function formatNumber(value: number, decimals = 2): string {
-  const format = numberFormats.get(decimals) ?? new Intl.NumberFormat('en-US', { maximumFractionDigits: decimals })
-  numberFormats.set(decimals, format)
-  return format.format(value)
+  const create = (): Intl.NumberFormat => new Intl.NumberFormat('en-US', { maximumFractionDigits: decimals })
+  return numberFormats.getOrInsertComputed(decimals, create).format(value)
 }
 
 /** Formats a duration as in `643.2 ms`, or as in `12.34 s` if it's ten seconds or more. */

@@ -12,7 +12,7 @@ import type { Store } from '../session/store.ts'
  */
 export function removeSimulated(store: Store, isConnected: (cookie: string) => boolean = () => false): number {
   const phones = store.table<Phone>('phones')
-  if ([...phones.values()].every(({ isSimulated }) => isSimulated)) return 0
+  if (phones.values().every(({ isSimulated }) => isSimulated)) return 0
   const leaving = [...phones].filter(([cookie, { isSimulated }]) => isSimulated === true && !isConnected(cookie))
   if (leaving.length === 0) return 0
   const numbers = new Set(leaving.map(([, { number }]) => number))

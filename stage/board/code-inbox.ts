@@ -66,8 +66,7 @@ export class CodeInbox {
   async preview(id: string): Promise<CodePreview> {
     const row = this.#find(id)
     if (this.#previewCode === undefined) throw new RejectedRequestError("This server can't check code.")
-    const preview = this.#previews.get(row.files) ?? this.#previewCode(row.lab, row.files)
-    this.#previews.set(row.files, preview)
+    const preview = this.#previews.getOrInsertComputed(row.files, (files) => this.#previewCode!(row.lab, files))
     preview.catch(() => this.#previews.delete(row.files))
     return await preview
   }
@@ -81,7 +80,7 @@ export class CodeInbox {
   }
 
   #find(id: string): SentRow {
-    const row = [...this.#rows.values()].find((each) => each.id === id)
+    const row = this.#rows.values().find((each) => each.id === id)
     if (row === undefined) throw new RejectedRequestError('This code was replaced or dismissed. Preview it again.')
     return row
   }

@@ -91,8 +91,7 @@ export class SessionArena {
   }
 
   #scheduleRun(lab: string): ArenaRun {
-    const game: ArenaRun = this.#games.get(lab) ?? { version: 0, isStale: true, isPlaying: false }
-    this.#games.set(lab, game)
+    const game = this.#games.getOrInsert(lab, { version: 0, isStale: true, isPlaying: false })
     game.isStale = true
     if (game.isPlaying) this.#publishState(lab, game)
     else contain('run the arena', () => this.#runUntilCurrent(lab, game))()

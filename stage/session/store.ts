@@ -98,11 +98,10 @@ export class Store {
 
   /** Values must be replaced rather than mutated, because only `set` and `delete` write to the log. */
   table<Value>(name: string): Map<string, Value> {
-    let table = this.#tables.get(name)
-    if (table === undefined) {
-      table = new Table((key, value) => this.#write([name, key, value]))
-      this.#tables.set(name, table)
-    }
+    const table = this.#tables.getOrInsertComputed(
+      name,
+      () => new Table((key, value) => this.#write([name, key, value])),
+    )
     return table as Map<string, unknown> as Map<string, Value>
   }
 

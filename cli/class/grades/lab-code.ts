@@ -12,12 +12,10 @@ export function labCodeHasher(): (labSubmission: LabSubmission) => string {
   const manifests = (cachedManifests ??= readManifests())
   const labFiles = new Set(manifests.flatMap(({ files }) => files))
   const hashes = new Map<LabSubmission, string>()
-  return (labSubmission) => {
-    if (hashes.has(labSubmission)) return hashes.get(labSubmission)!
+  const hash = (labSubmission: LabSubmission): string => {
     const ownFiles = manifests.find(({ id }) => id === labSubmission.lab)?.files ?? []
     const files = labSubmission.files.filter(({ path }) => ownFiles.includes(path) || !labFiles.has(path))
-    const hash = contentHash({ ...labSubmission, files })
-    hashes.set(labSubmission, hash)
-    return hash
+    return contentHash({ ...labSubmission, files })
   }
+  return (labSubmission) => hashes.getOrInsertComputed(labSubmission, hash)
 }

@@ -49,7 +49,7 @@ export function findOwnership(
     const groups = new Set(matched.map(({ group }) => group).filter((group) => group !== ''))
     const all =
       groups.size === 0 ? matched : students.filter((each) => groups.has(each.group) || matched.includes(each))
-    for (const { id } of all) owned.set(id, [...(owned.get(id) ?? []), name])
+    for (const { id } of all) owned.getOrInsert(id, []).push(name)
   }
   const ownerless = names.filter((name) => !owners.has(name)).map((name) => [name, []] as const)
   const unresolved = matches === undefined ? (unsure ?? ownerless) : [...matches.unsure]

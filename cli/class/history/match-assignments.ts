@@ -63,7 +63,7 @@ export function matchAssignments(
     } else if (best.known.hasRecords) {
       for (const link of links) {
         if (link.weight === best.weight && tied.some((each) => each.declared === link.declared))
-          unclear.set(link.declared, [...(unclear.get(link.declared) ?? []), link.known])
+          unclear.getOrInsert(link.declared, []).push(link.known)
       }
       links = links.filter((link) => !unclear.has(link.declared))
     } else {

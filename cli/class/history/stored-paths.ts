@@ -13,7 +13,7 @@ export function pathEncoder({ settings, uploads }: StoredTerm, directory: string
   const downloads = uploads.map(({ download }) => download)
   const paths = [...new Set([directory, classFile, ...inputs, ...Object.values(savedOptions), ...downloads])]
     .filter((path = '') => isAbsolute(path))
-    .map((path = '') => path.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'))
+    .map((path = '') => RegExp.escape(path))
     .sort((a, b) => b.length - a.length)
   const pattern = new RegExp([...paths, '\0'].join('|'), 'g')
   const encode = (path: string): string => relative(directory, path).replaceAll('\\', '/') || '.'

@@ -43,7 +43,7 @@ export function mergeManualGrades(term: StoredTerm, sources: readonly MergeSourc
     const isIdentified = student !== undefined && !isNewlyInQuestion
     if (isIdentified && lab !== undefined) return { version, student: student.id, lab }
     const hasLeft = version.source.stored.history.formerStudents.some((each) => each.student === version.student)
-    if (!hasLeft && !hasAll(seen, version.edits)) throw unplacedError(version, isIdentified)
+    if (!hasLeft && !seen.isSupersetOf(version.edits)) throw unplacedError(version, isIdentified)
     return []
   })
 
@@ -104,13 +104,9 @@ function findName({ source, lab }: Version, term: StoredTerm): string | undefine
 function findLatest(versions: readonly Version[]): Version[] {
   const supersedes = (later: Version, earlier: Version): boolean => {
     const mayBeRemoved = earlier.edits.size === 0 && later.isUntracked && isWholeClass(later.source)
-    return !mayBeRemoved && hasAll(later.edits, earlier.edits) && !hasAll(earlier.edits, later.edits)
+    return !mayBeRemoved && later.edits.isSupersetOf(earlier.edits) && later.edits.size > earlier.edits.size
   }
   return versions.filter((version) => !versions.some((other) => supersedes(other, version)))
-}
-
-function hasAll(known: ReadonlySet<string>, edits: ReadonlySet<string>): boolean {
-  return [...edits].every((time) => known.has(time))
 }
 
 /** Keeps the manual grades of the students who have left, in case they return. */

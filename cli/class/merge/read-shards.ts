@@ -125,8 +125,7 @@ function withoutPast(settings: unknown): unknown {
 function addResult(found: Map<string, ShardResult>, result: ShardResult): void {
   const { labSubmission, folder } = result
   const key = workKey(labSubmission)
-  const before = found.get(key) ?? result
-  found.set(key, before)
+  const before = found.getOrInsert(key, result)
   if (isDeepStrictEqual(summarize(before), summarize(result))) return
   throw new UsageError(
     `${before.folder} and ${folder} have different results for ${fullLine(labSubmission.submission)} in ${labSubmission.lab}.`,

@@ -125,8 +125,7 @@ export function failureGroups(rows: readonly SubmissionReport[]): FailureGroup[]
       const { id, status } = task
       const reason = failureReason(task)
       const key = JSON.stringify([lab, id, status, reason])
-      if (!groups.has(key)) groups.set(key, { lab, task: id, status, reason, submissions: [] })
-      groups.get(key)!.submissions.push(submission)
+      groups.getOrInsert(key, { lab, task: id, status, reason, submissions: [] }).submissions.push(submission)
     }
   }
   return [...groups.values()].sort((a, b) => b.submissions.length - a.submissions.length)

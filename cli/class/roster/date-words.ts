@@ -50,7 +50,7 @@ function vocabulary(): Vocabulary {
   const [months, weekdays, dayPeriods] = [new Map(), new Map(), new Map()] as [Dictionary, Dictionary, Dictionary]
   const add = (dictionary: Dictionary, word: string, meaning: number): void => {
     const key = keyOf(word)
-    if (/\p{L}/u.test(key)) dictionary.set(key, (dictionary.get(key) ?? new Set<number>()).add(meaning))
+    if (/\p{L}/u.test(key)) dictionary.getOrInsert(key, new Set()).add(meaning)
   }
   for (const language of languages) {
     const format = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>

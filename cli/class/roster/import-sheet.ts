@@ -70,7 +70,7 @@ export function importSheetOf(
     const max = format.maxOf(name, i, { header, rows })
     const isChosen = chosen.some(([, column]) => column === name)
     if (max === undefined && !isChosen) return []
-    const isUsed = [...students.values()].some(({ cells }) => /\d/.test(cells[i]!))
+    const isUsed = students.values().some(({ cells }) => /\d/.test(cells[i]!))
     // Moodle has no thousands separators, but can show three decimal places.
     const points = (format.isForOneAssignment ? (max ?? '') : withoutThousands(max ?? '')).normalize('NFKC')
     return [{ name, max: Math.max(0, Number(points.replace(',', '.')) || 0), isUsed, at: i }]
@@ -98,8 +98,7 @@ const rowIndexes = new WeakMap<ImportSheet['rows'], ReadonlyMap<string, readonly
 /** Returns a student's row in a sheet's `rows` or `entries`. */
 export function cellsOf(rows: ImportSheet['entries'], student: string): readonly string[] | undefined {
   if (rows === undefined) return undefined
-  if (!rowIndexes.has(rows)) rowIndexes.set(rows, new Map(rows))
-  return rowIndexes.get(rows)!.get(student)
+  return rowIndexes.getOrInsertComputed(rows, () => new Map(rows)).get(student)
 }
 
 /** A column keeps its ID when it's renamed. Brightspace exports no IDs, and our own column has none until it's imported. */

@@ -92,7 +92,7 @@ const statuses = new Map(
 export function worksheetOf({ header, rows }: Table): Worksheet | undefined {
   const named = (meaning: 'statusHeader' | 'dueHeader' | 'graded' | 'most' | 'comments'): number | undefined =>
     columnWhere((i) => headersFor(meaning).includes(normalizeHeader(header[i]!)))
-  const columnWhere = (test: (column: number) => boolean): number | undefined => [...header.keys()].find(test)
+  const columnWhere = (test: (column: number) => boolean): number | undefined => header.keys().find(test)
   const allCellsMatch = (column: number, pattern: RegExp): boolean =>
     rows.every(({ cells }) => pattern.test(cells[column]!))
   const maxGrade = columnWhere((i) => i > 2 && allCellsMatch(i, /^\d+[.,]\d\d$/))

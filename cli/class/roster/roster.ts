@@ -71,7 +71,7 @@ export interface RosterOptions extends TimeOptions, ColumnOptions {
 export const rosterFormatHint = 'Use a CSV file with a header row such as "id,name,email,group,extension".'
 
 export function adviseOnUnreadColumns({ aliases }: Roster, spell: SpellOption): string {
-  const hasAliases = [...aliases.values()].some(({ length }) => length > 0)
+  const hasAliases = aliases.values().some(({ length }) => length > 0)
   const caveat = hasAliases ? 'Their values can only match the names of submissions. ' : ''
   return `${caveat}To read one as group, extension, or handed_in, use ${spell('columns', { group: '<its header>' })}.`
 }
@@ -181,7 +181,6 @@ class RosterParser {
     }
     const group = this.#cells(row, 'group').find((cell) => !isBlank(cell)) ?? ''
     const key = group.normalize('NFKC').toLowerCase().replace(/\.$/, '')
-    if (!this.#groups.has(key)) this.#groups.set(key, group)
     const soloMark = group === '' ? this.#cell(row, 'group') : ''
     const answer = this.#cell(row, 'formerly')
     const formerly = answer.replace(/\s+confirmed$/i, '')
@@ -190,7 +189,7 @@ class RosterParser {
       ...this.#personIn(row, id),
       ...((meansNew(formerly) || !isBlank(formerly)) && { formerly }),
       ...(formerly !== answer && { isConfirmed: true }),
-      group: this.#groups.get(key)!,
+      group: this.#groups.getOrInsert(key, group),
       ...(soloMark !== '' && { soloMark }),
       submission: this.#cell(row, 'submission'),
       ...(!isBlank(seeds) && { seeds: parseSeeds(seeds, at) }),

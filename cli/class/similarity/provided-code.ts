@@ -33,7 +33,7 @@ export class KnownCode {
     const length = Math.min(shape.length, gramTokens)
     for (let start = 0; start + length <= shape.length; start++) {
       const prefix = runAt(shape, start, minSnippetTokens)
-      this.#lengths.set(prefix, (this.#lengths.get(prefix) ?? new Set<number>()).add(length))
+      this.#lengths.getOrInsert(prefix, new Set()).add(length)
       this.#runs.add(runAt(shape, start, length))
     }
   }

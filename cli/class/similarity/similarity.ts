@@ -85,7 +85,7 @@ export function similarPairs(programs: readonly Program[], options: SimilarityOp
 /** Returns the fraction of `own` that is also in `otherHashes`, or null if `own` is empty. */
 export function overlapFraction(own: ReadonlySet<number>, otherHashes: ReadonlySet<number>): number | null {
   if (own.size === 0) return null
-  return [...own].filter((hash) => otherHashes.has(hash)).length / own.size
+  return own.intersection(otherHashes).size / own.size
 }
 
 /** Returns a program's fingerprints, excluding common code. */
@@ -114,8 +114,7 @@ export function allGramHashes(texts: readonly string[]): ReadonlySet<number> {
   if (known !== undefined) return known.hashes
   const all = new Set<number>()
   for (const text of texts) {
-    const hashes = textHashCache.get(text) ?? kGrams(text).map(({ hash }) => hash)
-    textHashCache.set(text, hashes)
+    const hashes = textHashCache.getOrInsertComputed(text, () => kGrams(text).map(({ hash }) => hash))
     for (const hash of hashes) all.add(hash)
   }
   listHashCache.push({ texts: [...texts], hashes: all })
@@ -145,7 +144,7 @@ function matchesOf(left: Program, right: Program, known: ReadonlySet<number>): M
 function firstOccurrences({ files }: Program): Map<number, LineRange> {
   const locations = new Map<number, LineRange>()
   for (const { path, text } of files) {
-    for (const { hash, from, to } of kGrams(text)) if (!locations.has(hash)) locations.set(hash, { path, from, to })
+    for (const { hash, from, to } of kGrams(text)) locations.getOrInsert(hash, { path, from, to })
   }
   return locations
 }

@@ -219,8 +219,7 @@ function submissionsIn(folder: Entry, { manifests, people }: SearchOptions, pref
   const notRead: Entry[] = []
   const add = (named: SubmissionInfo, original: string, entry: Entry | undefined): void => {
     const name = `${prefix}${named.name}`
-    const group = groups.get(name) ?? { ...named, name, entries: [], paths: [] }
-    groups.set(name, group)
+    const group = groups.getOrInsert(name, { ...named, name, entries: [], paths: [] })
     group.paths.push(`${prefix}${original}`, original)
     if (entry !== undefined) group.entries.push(entry)
   }

@@ -133,8 +133,7 @@ const codeKeys = new WeakMap<LabSubmission, string>()
 
 /** Identifies one version of the code for a lab, regardless of its owner. */
 export function codeKey(work: LabSubmission): string {
-  if (!codeKeys.has(work)) codeKeys.set(work, `${work.lab} ${contentHash(work)}`)
-  return codeKeys.get(work)!
+  return codeKeys.getOrInsertComputed(work, () => `${work.lab} ${contentHash(work)}`)
 }
 
 /** Identifies a submission's work on a lab. */

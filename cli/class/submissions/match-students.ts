@@ -96,7 +96,7 @@ function rosterAssignments(
 ): ReadonlyMap<string, RosterAssignment> {
   const byPath = new Map<string, string[]>()
   for (const { name, paths = [] } of claims) {
-    for (const path of new Set([name, ...paths].map(pathKey))) byPath.set(path, [...(byPath.get(path) ?? []), name])
+    for (const path of new Set([name, ...paths].map(pathKey))) byPath.getOrInsert(path, []).push(name)
   }
   const all = new Map<string, RosterAssignment>()
   for (const student of students) {
@@ -105,8 +105,7 @@ function rosterAssignments(
     const named =
       length === 0 ? matchPartialName(student.submission, claims) : byPath.get(parts.slice(0, length).join('/'))!
     for (const name of named) {
-      const assigned = all.get(name) ?? { students: [], files: [] }
-      all.set(name, assigned)
+      const assigned = all.getOrInsert(name, { students: [], files: [] })
       assigned.students.push(student)
       if (length > 0 && length < parts.length) assigned.files.push(parts.slice(length).join('/'))
     }
@@ -251,8 +250,7 @@ class StudentIndex {
           const part = joinWords(words.slice(start, end))
           if (!isDistinctive(part, end === words.length)) continue
           for (const student of parts.get(part) ?? []) {
-            const positions = covered.get(student) ?? new Set()
-            covered.set(student, positions)
+            const positions = covered.getOrInsert(student, new Set())
             for (let at = start; at < end; at++) positions.add(at)
           }
         }
@@ -261,7 +259,7 @@ class StudentIndex {
     if (covered.size === 0) return this.#findByWords(nameWords(text))
     return [...covered].flatMap(([student, positions]) => {
       const isShadowed = [...covered.values()].some(
-        (other) => other.size > positions.size && isSubset(positions, other),
+        (other) => other.size > positions.size && positions.isSubsetOf(other),
       )
       return isShadowed ? [] : [student]
     })
@@ -276,7 +274,7 @@ class StudentIndex {
     if (words.size < 2) return []
     return this.#students.filter(({ name }) => {
       const studentWords = new Set(nameWords(name))
-      return studentWords.size > 1 && (isSubset(studentWords, words) || isSubset(words, studentWords))
+      return studentWords.size > 1 && (studentWords.isSubsetOf(words) || words.isSubsetOf(studentWords))
     })
   }
 }
@@ -293,8 +291,4 @@ export function hasName(student: Student, name: string): boolean {
 /** A submission counts for a whole group, so the members of a group are interchangeable. */
 function teamKey({ id, group }: Student): string {
   return group === '' ? `alone ${id}` : `group ${group}`
-}
-
-function isSubset<T>(part: ReadonlySet<T>, superset: ReadonlySet<T>): boolean {
-  return [...part].every((each) => superset.has(each))
 }

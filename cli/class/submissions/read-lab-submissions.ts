@@ -56,7 +56,7 @@ function toStoredWork(lab: string, work: ChosenWork | NoWork, scan: Scan): Omit<
   const { candidate, alternatives, remarks, error } = work
   const before = alternatives.find(({ main, moved }) => main === candidate.main && moved.size < candidate.moved.size)
   const hashedPaths = before?.files.map(({ path }) => before.main.folder + path) ?? []
-  const hasHelpers = [...candidate.moved.values()].every(({ path }) => hashedPaths.includes(path))
+  const hasHelpers = candidate.moved.values().every(({ path }) => hashedPaths.includes(path))
   const passedOver = alternatives.flatMap((other) => {
     const file = other.isStarter ? undefined : other.used.find((each) => !candidate.used.includes(each))
     return file === undefined ? [] : { path: file.path, hash: contentHash(other) }

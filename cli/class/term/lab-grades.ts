@@ -39,8 +39,7 @@ export function reportFinder({ labSubmissions, settings }: StoredTerm, cache: Re
   const reports = new Map<string | undefined, LabReport | undefined>()
   return (submission, lab) => {
     const digest = digests.get(workKey({ submission, lab }))
-    if (!reports.has(digest)) reports.set(digest, withoutHiddenOutput(cache.result(digest), settings))
-    return reports.get(digest)
+    return reports.getOrInsertComputed(digest, () => withoutHiddenOutput(cache.result(digest), settings))
   }
 }
 

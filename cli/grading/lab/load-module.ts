@@ -30,8 +30,8 @@ export function workingSource(manifest: Manifest): Source | undefined {
 /** Compiles the student's own Rust or Go code, and runs it in this process. */
 export async function loadWorkingModule(manifest: Manifest, onPrint: (text: string) => void): Promise<Subject> {
   const { module, source } = await compileWorkingModule(manifest)
-  if (!programs.has(module)) programs.set(module, new WasmProgram(module, { ...limits, onPrint }))
-  const subject = new WasmSubject(programs.get(module)!, { onPrint })
+  const program = programs.getOrInsertComputed(module, () => new WasmProgram(module, { ...limits, onPrint }))
+  const subject = new WasmSubject(program, { onPrint })
   const locate = <R extends Reply | CallReply>(reply: R): R => {
     if (reply.ok || reply.error.stack === undefined) return reply
     const stack = reply.error.stack.replace(/(?<=at )(?:src\/)?(.+)/, (_, location: string) =>

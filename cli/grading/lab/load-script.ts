@@ -58,6 +58,5 @@ export async function loadScript(
 }
 
 function scriptAt(path: string): Script {
-  if (!scripts.has(path)) scripts.set(path, new Script(readFileSync(path, 'utf8'), { filename: path }))
-  return scripts.get(path)!
+  return scripts.getOrInsertComputed(path, () => new Script(readFileSync(path, 'utf8'), { filename: path }))
 }

@@ -89,8 +89,7 @@ async function readPrograms(): Promise<GraderPrograms> {
     async contractOf(lab) {
       const path = join(dir, contractFile(lab))
       if (existsSync(path)) return pathToFileURL(path).href
-      if (!contracts.has(lab)) contracts.set(lab, bundleThirdPartyChecks(lab))
-      return await contracts.get(lab)!
+      return await contracts.getOrInsertComputed(lab, bundleThirdPartyChecks)
     },
   }
 }

@@ -14,7 +14,7 @@ export function hasConflictingAnswers(candidates: readonly Candidate[], { export
     answered.flatMap((answers) => answers!),
     ({ question }) => question,
   )
-  return [...byQuestion.values()].some((answers) => new Set(answers.map(({ value }) => value)).size > 1)
+  return byQuestion.values().some((answers) => new Set(answers.map(({ value }) => value)).size > 1)
 }
 
 interface Answer {

@@ -97,7 +97,7 @@ export function findCandidates(all: readonly CodeFile[], manifest: Manifest, ext
     if (mainFiles.length > maxMainFiles) problems.push(`only ${maxMainFiles} copies of ${expectedName} were read`)
     for (const main of mainFiles.slice(0, maxMainFiles)) {
       for (const layout of layoutsIn[language](main, files, manifest)) {
-        if (![...layout.used.values()].some((file) => labFiles.includes(file))) continue
+        if (!layout.used.values().some((file) => labFiles.includes(file))) continue
         try {
           candidates.push(toCandidate(layout, { main, language, manifest, files }))
         } catch (error) {

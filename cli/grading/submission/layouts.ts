@@ -73,7 +73,7 @@ function referencedFiles(main: CodeFile, helpers: readonly CodeFile[]): CodeFile
 }
 
 function conflicts(a: CodeFile, b: CodeFile): boolean {
-  return [...declarationsOf(a)].some((name) => declarationsOf(b).has(name))
+  return !declarationsOf(a).isDisjointFrom(declarationsOf(b))
 }
 
 const declarationCache = new WeakMap<CodeFile, ReadonlySet<string>>()

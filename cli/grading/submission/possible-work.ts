@@ -86,8 +86,6 @@ type FilesByLab = ReadonlyMap<string, readonly CodeFile[]>
 const filesByLabCache = new WeakMap<readonly CodeFile[], FilesByLab>()
 
 function filesByLab(files: readonly CodeFile[]): FilesByLab {
-  const byLab =
-    filesByLabCache.get(files) ?? new Map(readManifests().map((lab) => [lab.id, findProgramFiles(files, lab)]))
-  filesByLabCache.set(files, byLab)
-  return byLab
+  const find = (): FilesByLab => new Map(readManifests().map((lab) => [lab.id, findProgramFiles(files, lab)]))
+  return filesByLabCache.getOrInsertComputed(files, find)
 }

@@ -30,7 +30,7 @@ export async function findTimeout(
   grader: Grader,
   only?: string,
 ): Promise<string | undefined> {
-  const hasLoop = [...files.values()].some(({ text }) => /\b(?:for|while)\s*\(/.test(text))
+  const hasLoop = files.values().some(({ text }) => /\b(?:for|while)\s*\(/.test(text))
   if (foldersOf(manifest.id).root === projectRoot || !hasLoop) return undefined
   const tasks = manifest.tasks.filter(({ id }) => only === undefined || id === only)
   if (tasks.length === 0) return undefined

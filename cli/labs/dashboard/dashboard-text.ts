@@ -64,8 +64,7 @@ function requireName(kind: string, name: string | undefined, names: readonly str
 function summary({ alert, annotations, nodes }: Telemetry): string[] {
   const outcome = alert?.resolvedAt === undefined ? 'is still firing' : `resolved at ${formatTime(alert.resolvedAt)}`
   const namesByDescription = new Map<string, string[]>()
-  for (const { name, description = '' } of nodes)
-    namesByDescription.set(description, [...(namesByDescription.get(description) ?? []), name])
+  for (const { name, description = '' } of nodes) namesByDescription.getOrInsert(description, []).push(name)
   return [
     ...(alert === undefined
       ? ['No alert fired in this run.']

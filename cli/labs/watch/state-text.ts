@@ -1,5 +1,4 @@
 /** Draws the figures that are rows of boxes or bars in text. Brackets and marks repeat whatever the colors say. */
-import { groupBy } from '@peerlab/engine'
 import type {
   ByteField,
   BytesFigure,
@@ -71,7 +70,7 @@ function rowLines({ label, boxes, fault }: BoxRow, minWidth: (index: number) => 
   const margin = `  ${label}  `
   const room = out.columns - margin.length
   const placed = placeBoxes(boxes.length > 0 ? boxes : [noBoxes], minWidth, room)
-  const lines = groupBy(placed, ({ line }) => line)
+  const lines = Map.groupBy(placed, ({ line }) => line)
   const drawn = [...lines.values()].map((lineBoxes) => drawBoxes(lineBoxes, out))
   const marked = fault === undefined ? drawn : addFault(drawn, placed, { fault, room, out })
   return marked.map((line, i) => (i === 0 ? margin : ' '.repeat(margin.length)) + line)

@@ -34,7 +34,7 @@ export function planUpdate(siteDir: string, next: SiteRecord): UpdatePlan {
     else if (customizableFiles.has(obstacle)) kept.push(path)
     else conflicts.add(obstacle)
   }
-  const remove = [...generated].filter((path) => !upToDate.has(path))
+  const remove = [...generated.difference(upToDate)]
   return { write, remove, conflicts: [...conflicts], kept }
 }
 

@@ -68,7 +68,7 @@ export function resolvePresentation(module: string | undefined, planName: string
 
 export function brandingOf({ workshop: { title, name, logo }, files }: Plan): Branding {
   const image = files.published.get(logo?.slice(planFilesPath.length) ?? '')
-  return { title, name, logo: image && `data:${image.type};base64,${Buffer.from(image.bytes).toString('base64')}` }
+  return { title, name, logo: image && `data:${image.type};base64,${image.bytes.toBase64()}` }
 }
 
 function withCaptions(plan: Plan & PlanLocation, course: readonly DeckSlide[]): Plan & PlanLocation {

@@ -152,6 +152,5 @@ function reviewedModule({ from }: QuestionSource, course: readonly DeckSlide[]):
 const questionCache = new WeakMap<DeckSlide, SlideQuestions>()
 
 function questionsOf(slide: DeckSlide): SlideQuestions {
-  if (!questionCache.has(slide)) questionCache.set(slide, readQuestions(slide))
-  return questionCache.get(slide)!
+  return questionCache.getOrInsertComputed(slide, readQuestions)
 }

@@ -112,7 +112,7 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
     finale: readFinale(store, shownName),
     slides: [...store.table<ShownSlide>('slides').values()],
     notes: [
-      [...phones.values()].some(({ isSimulated }) => isSimulated) &&
+      phones.values().some(({ isSimulated }) => isSimulated) &&
         (hadSimulatedWork
           ? 'The votes and questions were simulated. The labs include only real participants.'
           : 'This was a rehearsal: all participants were simulated.'),

@@ -43,7 +43,7 @@ export class AppBuilds {
     for (const app of apps) {
       await this.#idle()
       // The apps share most of their sources, so after one failure, the others would only repeat the error.
-      const hasFailure = [...this.#builds.values()].some(({ hasFailed }) => hasFailed)
+      const hasFailure = this.#builds.values().some(({ hasFailed }) => hasFailed)
       if (hasFailure || this.#stop.signal.aborted) return
       this.get(app)
     }

@@ -53,7 +53,7 @@ async function compileSource(source: Source, signal?: AbortSignal): Promise<Buil
   try {
     const compiled = await compileModule(source, { signal })
     if (compiled === undefined) return { ...identity, problem: "the presenter's computer was too busy to compile it" }
-    return { ...identity, module: Buffer.from(compiled.module).toString('base64') }
+    return { ...identity, module: compiled.module.toBase64() }
   } catch (error) {
     if (error instanceof LabProblem) return { ...identity, problem: firstCompileError(error.message) }
     throw error

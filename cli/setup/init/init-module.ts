@@ -41,7 +41,7 @@ export function initModule({ out }: Context, folder: string, name: string, isEmp
   checkFolder(folder)
   checkName(name)
   const files = isEmpty ? new Map<string, string>() : exampleFiles(name)
-  const conflict = [...files.keys()].find((path) => existsSync(join(folder, path)))
+  const conflict = files.keys().find((path) => existsSync(join(folder, path)))
   if (conflict !== undefined)
     throw new UsageError(`${conflict} already exists, so no files were written.`, 'Choose a different module name.')
   const configFiles = Object.entries({

@@ -248,7 +248,7 @@ function classFiles(
         ['package.json', studentPackage(readFileSync(join(projectRoot, 'package.json'), 'utf8'))],
       ]
   const key = readFileSync(keyFile)
-  const hasPlaceholders = [...handout.files.keys()].some((path) => path.startsWith(`${placeholderDir}/`))
+  const hasPlaceholders = handout.files.keys().some((path) => path.startsWith(`${placeholderDir}/`))
   const files = new Map<string, string | Uint8Array>([
     ['.gitignore', studentIgnore],
     [workflowFile, studentWorkflow],

@@ -86,7 +86,7 @@ export function openClassRepository(dir: string): ClassRepository | undefined {
 export function updateClassRepository(repository: ClassRepository, latest: Files, message: string): ClassUpdate {
   const { dir, history: before } = repository
   const { files, heldBack } = withoutStudentFiles(repository, latest)
-  const tarball = [...files.keys()].find(isTarball)
+  const tarball = files.keys().find(isTarball)
   const manifest = tarball === undefined ? undefined : withTarball(dir, tarball)
   // A deleted AGENTS.md is among the files only if the instructor has asked for it again.
   const plan = planSync(dir, files, before, (path) => isTarball(path) || path === agentsFile)
@@ -171,7 +171,7 @@ function withoutStudentFiles(
   }
   // Students may edit any of the project's code, so it reaches them through the package. Without one, we can only
   // deliver the provided code through git.
-  const isDistributed = [...history.keys()].some(isInMessageBoard)
+  const isDistributed = history.keys().some(isInMessageBoard)
   for (const [path, content] of latest) {
     if (!isDistributed || !isInMessageBoard(path) || path.endsWith('.md')) continue
     if (!isInstalled && !(path.slice(messageBoard.dir.length + 1) in boardStarters)) continue

@@ -112,9 +112,7 @@ class PacketWriter implements Observer {
 
   #write(packet: object): void {
     this.#file.write(
-      JSON.stringify(packet, (_, value: unknown) =>
-        value instanceof Uint8Array ? Buffer.from(value).toString('base64') : value,
-      ),
+      JSON.stringify(packet, (_, value: unknown) => (value instanceof Uint8Array ? value.toBase64() : value)),
     )
   }
 }

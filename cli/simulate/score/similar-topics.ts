@@ -41,11 +41,7 @@ export function describeTopics<Topic extends { readonly name: string }, Descript
   topics: readonly Topic[],
   describe: (topic: Topic, label: string, names: readonly string[]) => Description,
 ): Description[] {
-  const groups = new Map<string, Topic[]>()
-  for (const topic of topics) {
-    const key = JSON.stringify(describe(topic, '', []))
-    groups.set(key, [...(groups.get(key) ?? []), topic])
-  }
+  const groups = Map.groupBy(topics, (topic) => JSON.stringify(describe(topic, '', [])))
   return Array.from(groups.values(), (group) => {
     const names = group.map(({ name }) => name)
     return describe(group[0]!, listTopics(names.map((name) => `"${name}"`)), names)

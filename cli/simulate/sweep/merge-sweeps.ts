@@ -128,7 +128,7 @@ function headlineMetrics({ measures, presentation: { headline, costs } }: Scenar
 }
 
 function findMissingRuns(collection: SweepResults, varied: VariedParameters) {
-  const combinations = [...varied.values()].reduce((product, values) => product * values.length, 1)
+  const combinations = varied.values().reduce((product, values) => product * values.length, 1)
   const missingPoints = combinations - collection.points.size
   return { gaps: findSeedGaps(collection), skipped: skippedSeeds(collection), missingPoints }
 }

@@ -95,13 +95,8 @@ export class SweepResults {
   }
 
   #getOrCreatePoint({ parameters }: RunRecord): SweepPoint {
-    const key = keyOf(parameters)
-    let point = this.points.get(key)
-    if (point === undefined) {
-      point = { parameters, runs: new Map(), failed: 0, measures: emptySums(this.#scenario!) }
-      this.points.set(key, point)
-    }
-    return point
+    const create = (): SweepPoint => ({ parameters, runs: new Map(), failed: 0, measures: emptySums(this.#scenario!) })
+    return this.points.getOrInsertComputed(keyOf(parameters), create)
   }
 
   /** If we don't have the scenario's definition, take the list of metrics from the first successful run. */

@@ -20,7 +20,7 @@ export const ttl = 8
 
 /** Returns a message ID: the first 20 bytes of the data's SHA-256 hash, in hex. */
 export function messageIdOf(data: Uint8Array): string {
-  return Buffer.from(sha256(data).subarray(0, 20)).toString('hex')
+  return sha256(data).subarray(0, 20).toHex()
 }
 
 /** The RPC that subscribes to our topic. */
@@ -60,7 +60,7 @@ export function decodeRpc(bytes: Uint8Array): readonly Message[] {
   const controlMessages = fields.all(rpc.control).flatMap((encoded) => {
     const control = new Fields(encoded)
     const decodeIds = (part: Uint8Array, field: number): readonly string[] =>
-      new Fields(part).all(field).map((id) => Buffer.from(id).toString('hex'))
+      new Fields(part).all(field).map((id) => id.toHex())
     return [
       ...control.all(controlField.ihave).map((part) => ({ type: 'have', ids: decodeIds(part, 2) }) as Message),
       ...control.all(controlField.iwant).map((part) => ({ type: 'want', ids: decodeIds(part, 1) }) as Message),

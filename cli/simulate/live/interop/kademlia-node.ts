@@ -84,7 +84,7 @@ export class KademliaNode {
   lookUp(key: Uint8Array): Promise<readonly Peer[]> {
     const target = this.#registerKey(key)
     return new Promise((resolve) => {
-      this.#lookups.set(toHex(target), resolve)
+      this.#lookups.set(target.toHex(), resolve)
       this.#node.command({ type: 'lookup', target } as never)
     })
   }
@@ -96,13 +96,13 @@ export class KademliaNode {
 
   #registerKey(key: Uint8Array): Uint8Array {
     const hash = toKademliaId(key)
-    this.#keysByHash.set(toHex(hash), key)
+    this.#keysByHash.set(hash.toHex(), key)
     return hash
   }
 
   #keyOf(message: Message): Uint8Array | undefined {
     const { target } = message as Message & { readonly target?: Uint8Array }
-    return target && this.#keysByHash.get(toHex(target))
+    return target && this.#keysByHash.get(target.toHex())
   }
 
   /** Serves an inbound stream, which may carry several requests. */
@@ -125,7 +125,7 @@ export class KademliaNode {
         const { contacts = [] } = response as Message & { readonly contacts?: readonly { readonly address: number }[] }
         for (const { address } of contacts) {
           const contact = this.#peers.at(address)
-          if (contact !== undefined) this.recommended.add(toHex(contact.id))
+          if (contact !== undefined) this.recommended.add(contact.id.toHex())
         }
         this.#options.onLine(`${shortPeerId(peer)} queried your node, which returned ${contacts.length} peers`)
         await frames.write(encodeResponse(bytes, response, this.#peers))
@@ -172,7 +172,7 @@ export class KademliaNode {
       await frames.write(findNodeRequest(key), { signal })
       const response = decodeResponse((await frames.read({ signal })).subarray(), peer, replyTo, this.#peers)
       await stream.close({ signal })
-      this.queried.add(toHex(peer.id))
+      this.queried.add(peer.id.toHex())
       const { contacts } = response as Message & { readonly contacts: readonly Data[] }
       this.#options.onLine(
         `your node queried ${shortPeerId(peer)} for peers close to ${shortPeerId({ id: key })} and got ${contacts.length} peers`,
@@ -190,8 +190,4 @@ export class KademliaNode {
     const { target, closest } = detail as { readonly target: string; readonly closest: readonly number[] }
     this.#lookups.get(target)?.(closest.map((address) => this.#peers.at(address)!))
   }
-}
-
-export function toHex(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('hex')
 }

@@ -1,5 +1,5 @@
 import { interopCheck, pollUntil, type InteropCheck, type InteropContext } from './interop-context.ts'
-import { KademliaNode, startDhtNode, toHex } from './kademlia-node.ts'
+import { KademliaNode, startDhtNode } from './kademlia-node.ts'
 import type { Peer } from './peer-book.ts'
 
 type DhtNode = Awaited<ReturnType<typeof startDhtNode>>
@@ -28,7 +28,7 @@ export async function testKademliaInterop({
   // The bootstrap peer knows every node, so a lookup could return the target after one query without ever contacting
   // the target.
   const isFound = closest !== undefined && Buffer.compare(closest[0]?.id ?? Buffer.alloc(0), id) === 0
-  const isReached = labNode.queried.has(toHex(id))
+  const isReached = labNode.queried.has(id.toHex())
   const newcomer = stack.use(await startDhtNode())
   await newcomer.dial(labNode.libp2p.getMultiaddrs())
   const address = await Promise.race([pollUntil(async () => tryFindPeer(newcomer, target)), failure.promise])
@@ -44,7 +44,7 @@ export async function testKademliaInterop({
     ),
     interopCheck(
       'a js-libp2p node that bootstraps from your node finds the same target',
-      address !== undefined && labNode.recommended.has(toHex(id)),
+      address !== undefined && labNode.recommended.has(id.toHex()),
       "your node's responses didn't include the target",
     ),
   ]

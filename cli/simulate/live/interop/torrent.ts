@@ -16,6 +16,6 @@ export function makeTorrent(count: number): Torrent {
     const seed = sha256(new TextEncoder().encode(`piece ${piece}`))
     return Uint8Array.from({ length: blockLength }, (_, i) => seed[i % seed.length]! ^ (i >> 5))
   })
-  const infoHash = Buffer.from(sha256(Buffer.concat(pieces)).subarray(0, 20)).toString('hex')
+  const infoHash = sha256(Buffer.concat(pieces)).subarray(0, 20).toHex()
   return { pieces, infoHash }
 }
