@@ -38,10 +38,6 @@ async function checksUrl(lab: string): Promise<string> {
     if (!existsSync(path)) throw new RangeError(`lab "${lab}" has no checks: ${path} doesn't exist`)
     return pathToFileURL(path).href
   }
-  const cached = bundled.get(lab)
-  if (cached !== undefined) return await cached
   const { bundleContract } = await import('./bundle-contract.ts')
-  const url = bundleContract(lab, 'node')
-  bundled.set(lab, url)
-  return await url
+  return await bundled.getOrInsertComputed(lab, () => bundleContract(lab, 'node'))
 }

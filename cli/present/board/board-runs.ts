@@ -37,9 +37,8 @@ export class BoardRuns {
   runMistake(manifest: Manifest, mistake: Mistake): Promise<TaskVerdict | undefined> {
     const tasks = manifest.tasks.filter(({ id }) => id === mistake.task)
     const key = `${manifest.id} ${mistake.name} ${mistake.task}`
-    const run =
-      this.#mistakeRuns.get(key) ?? this.#examples.find({ ...manifest, tasks }, mistakeFiles(manifest, mistake))
-    this.#mistakeRuns.set(key, run)
+    const find = () => this.#examples.find({ ...manifest, tasks }, mistakeFiles(manifest, mistake))
+    const run = this.#mistakeRuns.getOrInsertComputed(key, find)
     run.catch(() => this.#mistakeRuns.delete(key))
     return run
   }

@@ -74,7 +74,9 @@ export class SweepResults {
   /** Returns false if this run was already added with a different result. */
   #add(record: RunRecord): boolean {
     this.#inferMetrics(record)
-    const point = this.#getOrCreatePoint(record)
+    const { parameters } = record
+    const create = (): SweepPoint => ({ parameters, runs: new Map(), failed: 0, measures: emptySums(this.#scenario!) })
+    const point = this.points.getOrInsertComputed(keyOf(parameters), create)
     const digest = digestOf(record)
     const previous = point.runs.get(record.seed)
     if (previous !== undefined) {
@@ -92,11 +94,6 @@ export class SweepResults {
       else found.sums.add(value)
     }
     return true
-  }
-
-  #getOrCreatePoint({ parameters }: RunRecord): SweepPoint {
-    const create = (): SweepPoint => ({ parameters, runs: new Map(), failed: 0, measures: emptySums(this.#scenario!) })
-    return this.points.getOrInsertComputed(keyOf(parameters), create)
   }
 
   /** If we don't have the scenario's definition, take the list of metrics from the first successful run. */
