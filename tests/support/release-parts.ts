@@ -5,10 +5,9 @@
  * A whole run goes through them in this order, so the ones with the longest files come first.
  */
 export const releaseParts: Readonly<Record<string, readonly string[]>> = {
+  'labs-grading': ['e2e/course/**/', 'e2e/browser/labs-'],
   rehearsal: ['e2e/package/rehearsal/'],
   package: ['e2e/{package,platforms}/**/', 'repository/**/'],
-  'labs-1': ['e2e/course/labs-[12]'],
-  'labs-2': ['e2e/course/**/'],
   'labs-judging': ['engine/judging/**/', 'labs/**/'],
   'labs-released': ['released/**/'],
   published: ['published/'],

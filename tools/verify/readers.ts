@@ -101,11 +101,14 @@ const labCode = (id: string): Reader[] => [
   ...labText(id),
   ...push(`labs/${id}/`, 'e2e/course/starters', 'course/labs/', 'repository/rule-ids'),
   ...push(...(id.startsWith('16') ? ['labs/incidents/'] : [])),
-  ...only(exactly(id), [...push('labs/examples', 'e2e/course/labs-'), ...release('slides/lab-pictures')]),
+  ...only(exactly(id), [...push('labs/examples', 'e2e/course/labs'), ...release('slides/lab-pictures')]),
 ]
 
 /** Grades every known-wrong solution, valid design, and released solution. */
-const labChecks = (id: string): Reader[] => only(exactly(id), release('e2e/course/labs-', 'released/grades.sampled'))
+const labChecks = (id: string): Reader[] => [
+  ...only(exactly(id), release('e2e/course/labs', 'released/grades')),
+  ...only(`^sandbox.*${exactly(id)}`, release('e2e/browser/labs-')),
+]
 
 const scenario = (module: string): Reader[] => [
   ...deckNumbers(module),

@@ -34,8 +34,8 @@ export interface CourseCheckResult {
   readonly warning?: string | undefined
 }
 
-/** Chooses which of a lab's edited solutions to grade, which is where nearly all of the time goes. */
-export type SelectEdits = <T>(all: readonly T[], kind: 'steps' | 'mistakes' | 'designs' | 'rewrites') => readonly T[]
+/** The solutions that a caller can leave ungraded, which is where nearly all of the time goes. */
+type Skipped = readonly ('solution' | 'steps' | 'mistakes' | 'designs' | 'rewrites')[]
 
 /** A lab's starter code must score below this, out of 100 points. */
 const starterScoreLimit = 15
@@ -46,17 +46,17 @@ const minWrongSolutions = 8
 /** Validates the labs for an author, and yields the result of each check as it finishes. */
 export async function* checkCourse(
   manifests = readManifests(),
-  select: SelectEdits = (all) => all,
+  skipped: Skipped = [],
 ): AsyncGenerator<CourseCheckResult> {
   const grader = new Grader()
   try {
-    for (const manifest of manifests) yield* checkLab(manifest, grader, select)
+    for (const manifest of manifests) yield* checkLab(manifest, grader, skipped)
   } finally {
     await grader.close()
   }
 }
 
-async function* checkLab(manifest: Manifest, grader: Grader, select: SelectEdits): AsyncGenerator<CourseCheckResult> {
+async function* checkLab(manifest: Manifest, grader: Grader, skipped: Skipped): AsyncGenerator<CourseCheckResult> {
   const lab = manifest.id
   saveStarters(manifest)
   const stale = findStaleStarter(manifest)
@@ -87,14 +87,18 @@ async function* checkLab(manifest: Manifest, grader: Grader, select: SelectEdits
   if (rules.size > 0 || mustListRules(manifest))
     yield { lab, check: 'every rule has a known-wrong solution', ...advice(checkRules(manifest, rules, mistakes)) }
   yield { lab, check: 'the starter earns almost no points', problem: await checkStarter(manifest, grader) }
-  const solutionProblem = await checkSolution(manifest, grader)
-  yield { lab, check: 'the reference solution earns full points', problem: solutionProblem }
+  let solutionProblem: string | undefined
+  if (!skipped.includes('solution')) {
+    solutionProblem = await checkSolution(manifest, grader)
+    yield { lab, check: 'the reference solution earns full points', problem: solutionProblem }
+  }
   const stepsCheck = 'the tasks can be done one at a time'
   const versions = tryAnswerVersions(manifest)
   if (versions instanceof Error) yield { lab, check: stepsCheck, problem: versions.message }
   else if (versions.length > 0) {
     yield { lab, check: 'the answers lead to the reference solution', ...advice(checkAnswers(manifest)) }
-    yield { lab, check: stepsCheck, problem: await checkSteps(manifest, select(versions, 'steps'), grader) }
+    if (!skipped.includes('steps'))
+      yield { lab, check: stepsCheck, problem: await checkSteps(manifest, versions, grader) }
   }
   const { findStarterProblem } = await contractOf(lab)
   if (findStarterProblem !== undefined) {
@@ -113,16 +117,16 @@ async function* checkLab(manifest: Manifest, grader: Grader, select: SelectEdits
       }
     }
   }
-  for (const mistake of select(mistakes, 'mistakes')) {
+  for (const mistake of skipped.includes('mistakes') ? [] : mistakes) {
     const result = await checkMistake(manifest, mistake, grader)
     yield { lab, check: `the known-wrong solution ${mistake.name} is caught`, ...result }
   }
   if (solutionProblem !== undefined) return
-  for (const design of select(await validDesignsOf(lab), 'designs')) {
+  for (const design of skipped.includes('designs') ? [] : await validDesignsOf(lab)) {
     const problem = await checkValidDesign(manifest, design, grader)
     yield { lab, check: `the valid design ${design.name} earns full points`, problem }
   }
-  for (const rewrite of select(rewrites, 'rewrites')) {
+  for (const rewrite of skipped.includes('rewrites') ? [] : rewrites) {
     const problem = await checkRewrite(manifest, rewrite)
     yield { lab, check: `a solution that ${rewrite.description} earns full points`, ...advice(problem) }
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { maskTitles } from '../../support/mask-titles.ts'
 import { fakeGrader } from '../support/fake-grader.ts'
 import { restoreAfterEach } from '../support/fakes.ts'
-import { beginWithLabs } from '../support/workspace.ts'
+import { beginWithLabs, runCli } from '../support/workspace.ts'
 import { Transcript } from './transcript.ts'
 
 restoreAfterEach()
@@ -18,4 +18,10 @@ test('a scorecard grades only the started labs, and leads back to the unfinished
   await session.run('grade')
   await expect(maskTitles(session.text, '03-gossip')).toMatchFileSnapshot('snapshots/scorecard.txt')
   expect(grade.mock.calls.map(([{ id }]) => id)).toEqual(['03-gossip', '04-partitions'])
+})
+
+test('--json also grades the untouched labs', async () => {
+  fakeGrader()
+  const { out } = await runCli('grade --json')
+  expect(JSON.parse(out).map(({ lab }) => lab)).toEqual(['01-download', '03-gossip', '04-partitions'])
 })

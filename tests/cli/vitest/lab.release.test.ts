@@ -3,20 +3,11 @@ import { once } from 'node:events'
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { solutionText } from '../../../cli/labs/starter/solution-text.ts'
 import { InspectorClient } from '../support/inspector-client.ts'
 import { waitForExit } from '../support/peerlab.ts'
 import { unusedPort } from '../support/ports.ts'
-import { hello, helloFile, StudentWorkspace } from './student-workspace.ts'
-
-const labs = readManifests().map(({ id }) => id)
-
-test.each(labs)('Vitest and "lab check" agree on every task of the starter of %s', async (lab) => {
-  const { inVitest, inLabCheck } = await new StudentWorkspace(lab).compareWithLabCheck(lab)
-  expect(inVitest).toEqual(inLabCheck)
-  expect(inVitest.map(([, status]) => status)).toContain('failed')
-})
+import { hello, helloFile, StudentWorkspace, taskResults } from './student-workspace.ts'
 
 /** Returns a function that waits for the next match in a process's output. */
 function follow(child: ChildProcess, name: 'stdout' | 'stderr'): (pattern: RegExp) => Promise<string> {
@@ -35,7 +26,9 @@ test('runs only the named lab, with one test per task, and agrees with "lab chec
   const workspace = new StudentWorkspace('03-gossip', '03-gossip-challenge')
   const withoutRepair = solutionText('03-gossip', 'gossip.ts').replace('onTimer(', 'unusedTimer(')
   workspace.write({ 'labs/03-gossip/gossip.ts': withoutRepair })
-  const { inVitest, inLabCheck } = await workspace.compareWithLabCheck('03-gossip')
+  await workspace.checkLab('03-gossip')
+  const inLabCheck = taskResults('03-gossip', workspace.passed('03-gossip'))
+  const inVitest = await workspace.runTasks('03-gossip')
   expect(inVitest).toEqual(inLabCheck)
   expect(new Set(inVitest.map(([, status]) => status))).toEqual(new Set(['passed', 'failed']))
 

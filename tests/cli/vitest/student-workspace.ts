@@ -90,7 +90,6 @@ export class StudentWorkspace {
     return (await peerlab(['lab', 'fuzz', lab], this.#options)).stdout
   }
 
-  /** The IDs of the tasks that the progress file lists as passed. */
   /** The tasks that are recorded as passing on the current files. */
   passed(lab: string): readonly string[] {
     const { passed, digests } = JSON.parse(readFileSync(join(this.dir, '.peerlab', 'progress.json'), 'utf8'))[lab]
@@ -98,15 +97,21 @@ export class StudentWorkspace {
     return passed.filter((task) => digests[task] === digest)
   }
 
-  /** Returns each task's status according to Vitest, and according to `lab check`. */
-  async compareWithLabCheck(lab: string) {
+  /** Runs a lab's tasks in Vitest, and returns each one's title and status. */
+  async runTasks(lab: string): Promise<string[][]> {
     const { tests } = await this.runVitest(`labs/${lab}`, '-t', `^${lab}/`)
-    const ran = tests.filter(({ status }) => status !== 'skipped')
-    await peerlab(['lab', 'check', lab], this.#options)
-    const statusOf = (task: string): string => (this.passed(lab).includes(task) ? 'passed' : 'failed')
-    return {
-      inVitest: ran.map(({ title, status }) => [title, status]),
-      inLabCheck: labTasks(findManifest(lab)).map(({ id, title }) => [`${lab}/${id}: ${title}`, statusOf(id)]),
-    }
+    return tests.filter(({ status }) => status !== 'skipped').map(({ title, status }) => [title, status])
   }
+
+  async checkLab(lab: string): Promise<void> {
+    await peerlab(['lab', 'check', lab], this.#options)
+  }
+}
+
+/** What {@link StudentWorkspace.runTasks} returns if these tasks pass, and the others fail. */
+export function taskResults(lab: string, passed: readonly string[]): string[][] {
+  return labTasks(findManifest(lab)).map(({ id, title }) => [
+    `${lab}/${id}: ${title}`,
+    passed.includes(id) ? 'passed' : 'failed',
+  ])
 }

@@ -9,29 +9,30 @@ const compiler = new Compiler()
 
 const openLab = async (lab) => setWorkerChunks((await labModules[lab]()).default.workerChunks)
 
-/** Leaves out the tasks that end in an error instead of a verdict. */
+/** Returns each task's outcome, in the format of `gradeInSandbox()`. */
 async function checkInPage({ lab, className, files, tasks }) {
   await openLab(lab)
   const { scripts, faults, isInterrupted } = (await compiler.compile(files))!
   if (isInterrupted) throw new Error(faults[0].message)
-  const verdicts = []
-  for (let remaining = scripts ? tasks : []; remaining.length > 0;) {
+  const outcomes = {}
+  for (let remaining = tasks; remaining.length > 0; remaining = tasks.filter((task) => !(task in outcomes))) {
     let current
     const request = { kind: 'judge', code: { ...scripts, lab, className, source: '' }, tasks: remaining }
-    const { kind } = await gradeInWorker(request, new AbortController().signal, {
+    const listener = {
       onTaskStart: (task) => (current = task),
-      onVerdict: (verdict) => verdicts.push(verdict),
-    })
-    const isOpen = (id) => id !== current && !verdicts.some(({ task }) => task === id)
-    remaining = kind === 'stopped' && current !== undefined ? remaining.filter(isOpen) : []
+      onVerdict({ task, status, finding }) {
+        const replay = finding && replayLink(finding, lab).replace(/;failed-check=.*/, '')
+        outcomes[task] = { status, rule: finding?.rule, thrown: finding?.thrown, replay }
+      },
+    }
+    const result = scripts
+      ? await gradeInWorker(request, new AbortController().signal, listener)
+      : { kind: 'unloadable' }
+    if (result.kind === 'broken') throw new Error(result.message)
+    if (result.kind === 'done') break
+    for (const task of current === undefined ? remaining : [current]) outcomes[task] = { status: 'error' }
   }
-  return verdicts.map(({ task, status, finding }) => ({
-    task,
-    status,
-    rule: finding?.rule,
-    thrown: finding?.thrown,
-    replay: finding && replayLink(finding, lab).replace(/;failed-check=.*/, ''),
-  }))
+  return outcomes
 }
 
 /** Returns the fingerprint that the player gets for a run. */

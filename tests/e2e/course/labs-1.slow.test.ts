@@ -1,3 +1,0 @@
-import { fewMistakes, testLabs } from './check-labs.ts'
-
-testLabs(1, 2, fewMistakes)

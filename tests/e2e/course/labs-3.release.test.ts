@@ -1,3 +1,0 @@
-import { testLabs } from './check-labs.ts'
-
-testLabs(3, 4)
