@@ -1,31 +1,22 @@
-import { explain, judgeTask, publicDraw } from '@peerlab/engine/judging'
-import { expect, it } from 'vitest'
-import { contractOf } from '../../cli/grading/lab/contract-of.ts'
+import { afterAll, expect, it } from 'vitest'
+import { Grader } from '../../cli/grading/grader.ts'
 import { findManifest } from '../../cli/grading/lab/manifest.ts'
 import { atRevision } from '../../cli/grading/lab/revisions.ts'
-import { withLoadedCode } from '../../cli/labs/course/grade-derived.ts'
+import { dirWith } from '../cli/support/class.ts'
+import { findFailures } from '../support/find-failures.ts'
 import { sample } from '../support/sample.ts'
 import { corrections, listDistinctWork } from './released-work.ts'
 import { readSources } from './releases.ts'
 
-async function findFailures(manifest, sources, stage?: 'short') {
-  const checks = (await contractOf(manifest.id)).tasks({ ...publicDraw, revision: manifest.revision })
-  return await withLoadedCode(manifest, Object.entries(sources), async (load) => {
-    const failures = []
-    for (const { id } of manifest.tasks) {
-      const task = checks.find((each) => each.id === id)
-      const verdict = await judgeTask(task, load, stage)
-      if (verdict.status !== 'passed') failures.push({ id, message: explain(verdict.finding, manifest.id) })
-    }
-    return failures
-  })
-}
+const grader = new Grader({ concurrency: 1 })
+afterAll(() => grader.close())
 
-/** On a push, one lab stands for the others. This one has work at two revisions, and a correction. */
-const work = sample(listDistinctWork(), ({ manifest }) => manifest.id === '05-eclipse')
+/** On a push, the oldest solution of one lab stands for the others. It has an earlier revision, and a correction. */
+const work = sample(listDistinctWork(), ({ name }) => name === '1ec9040/solutions/05-eclipse')
 
 it.each(work)('$name keeps its grade', async ({ name, manifest, sources }) => {
-  const failures = await findFailures(manifest, sources)
+  const { tasks } = await grader.grade(manifest, { folder: dirWith(sources) })
+  const failures = tasks.filter(({ status }) => status !== 'passed')
   const failedIds = failures.map(({ id }) => id)
   expect(failedIds, failures[0]?.message).toEqual(corrections[name] ?? [])
 })

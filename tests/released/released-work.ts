@@ -97,7 +97,7 @@ export function listDistinctWork(): Work[] {
   return [...distinct.values()].filter((work) => !isCurrentSolution(work))
 }
 
-/** The tests in tests/labs already grade today's solutions under today's rules. */
+/** Other tests already grade today's solutions under today's rules. */
 function isCurrentSolution({ manifest: { id, revision }, sources }: Work): boolean {
   if (revision !== findManifest(id).revision) return false
   return Object.entries(sources).every(([file, source]) => {
