@@ -1,4 +1,4 @@
-/** Follows real lab files through the real sandbox. `tests/e2e/course` does the same for every lab. */
+/** Follows real lab files through the real sandbox. `tests/e2e/browser/labs-*` does the same for every lab. */
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
