@@ -60,7 +60,10 @@ export function gradeCells(
     // A platform can enter a 0 for missing work by itself.
     const edit = isGrade && !(raw.value === '0' && score === 0) ? raw.value : ''
     const edits = addEdit(cell, edit, normalizeGrade(grade ?? score ?? ''))
-    return { ...cell, edits: isReplaced && meaning !== 'excusal' ? { entries: edits.entries } : edits }
+    if (!isReplaced || meaning === 'excusal') return { ...cell, edits }
+    // The record gets them too, because it's all that we keep if another question withholds the student's row.
+    const settled = { entries: edits.entries }
+    return { ...cell, edits: settled, record: { ...record, edits: settled } }
   })
 }
 

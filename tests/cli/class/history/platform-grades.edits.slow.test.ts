@@ -76,6 +76,15 @@ describe.each(['keep', 'replace'])('the answer "%s" about a cleared edit', (word
   })
 })
 
+it('remembers "replace" while another question withholds the same grade', async () => {
+  const runs = new CanvasClass()
+  writeFiles(runs.path('work'), { 'ann/drafts/notes.py': '' })
+  const [[heading], ...others] = questionsIn(await answer(runs, await runs.gradeWith('150'), 'replace'))
+  expect([heading, others]).toEqual([expect.stringContaining("a file that Peerlab didn't grade"), []])
+  const { exitCode } = await answer(runs, await runs.gradeFile(), 'keep')
+  expect([exitCode, questionsIn(await runs.gradeFile()), runs.imported().ann]).toEqual([0, [], '10'])
+})
+
 it('has an edited term grade in the gradebook, with ours in the remarks', async () => {
   const term = await editedTerm('canvas', 'term')
   expect([term.gradebook.term, term.byId('remarks').ann]).toEqual([{ ann: 51, bob: 42.5 }, expect.stringMatching(/30/)])
