@@ -98,10 +98,15 @@ function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAss
   return new Map(
     assignments.map((assignment) => {
       const settings = { ...assignment.settings, timeZone, rules, ...(asOf !== undefined && { asOf }) }
-      const labSubmissions = countedLabSubmissions(term, settings)
+      const labSubmissions = countedLabSubmissions(term, settings).sort(byName)
       return [assignment, { ...shared, settings, labSubmissions, excused: assignment.excused }]
     }),
   )
+}
+
+/** The order breaks ties between versions, so it must be the same for a term that's stored and one that's just been built. */
+function byName(a: LabSubmission, b: LabSubmission): number {
+  return (a.submission === b.submission ? a.lab < b.lab : a.submission < b.submission) ? -1 : 1
 }
 
 /** Adds up the lab assignments, with the labs in course order. */

@@ -1,9 +1,11 @@
+import { rmSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { formatError } from '../support/class-data.ts'
 import { ClassRuns, questionIds, questionsIn } from '../support/class-runs.ts'
 import { writeFiles } from '../support/class.ts'
 import { pageText } from '../support/page-text.ts'
 import { call } from '../support/peerlab.ts'
+import { onTime, strong, weak, WeekRuns } from '../support/week-runs.ts'
 
 const classFile = 'roster: roster.csv\nassignments:\n  talk: { grades: talks.csv, outOf: 20 }'
 const withheld = { ann: '', bob: '', cem: '60' }
@@ -97,6 +99,17 @@ it("rejects a question's old ID once its facts have changed", async () => {
   writeFiles(runs.path(''), { 'talks.csv': 'name,grade,comment\nAnn Ash,8,5\nBob Birch,15,25' })
   await runs.gradeFile()
   await expect(runs.answer(id)).rejects.toThrow('No open question has the ID')
+})
+
+it('accepts the ID of a question that depends on a tie between two earlier uploads', async () => {
+  const runs = new WeekRuns()
+  await runs.week({ 'ann/gossip.ts': onTime(`${strong}// First`) })
+  await runs.week({ 'ann/gossip.ts': onTime(`${strong}// Second`), 'ann/drafts/notes.py': onTime('') })
+  rmSync(runs.path('submissions/ann/drafts'), { recursive: true })
+  const output = await runs.week({ 'ann/gossip.ts': onTime(weak) })
+  const [id] = questionIds(output)
+  expect(output).toContain('notes.py may hold work')
+  expect((await runs.answer(id)).output).toContain('Stored the answer.')
 })
 
 it('shows a question first in index.html until it is answered', async () => {
