@@ -140,6 +140,8 @@ export class ClassDirectory {
     await setManualGrade(context, { ...request, out: this.at(this.names.results) }, now)
     const isRead = !said().includes('Before you upload anything')
     assert(isRead || this.#hasSkippedError, `The last run's files couldn't be read again:\n${said()}`)
+    // The imports are gone until the instructor follows that advice.
+    if (!isRead) await this.rerun()
     manualGrades[student] = 10 * tenths
     this.#model.tell({ assignment: i, student, what: `gets a manual grade of ${10 * tenths}%` })
   }
