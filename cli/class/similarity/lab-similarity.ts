@@ -9,9 +9,10 @@ import { projectRoot } from '../../shared/project.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import { reportSeeds, type SeedReport } from './diagnosis-seeds.ts'
 import { importedFiles } from './imported-files.ts'
-import { allGramHashes, ownHashes, overlapFraction, similarPairs, type SimilarPair } from './similarity.ts'
+import { allGramHashes, anyOf, ownHashes, overlapFraction, similarPairs, type SimilarPair } from './similarity.ts'
 import { labProvidedCode, starterSources } from './lab-provided-code.ts'
 import { findProvenance } from './provided-code.ts'
+import { gramHashes, type HashFilter } from './winnowing.ts'
 
 /** How similar one lab's submissions are to each other and to the reference code. */
 export interface LabSimilarity {
@@ -33,16 +34,15 @@ export function labSimilarity(manifest: Manifest, labSubmissions: readonly LabSu
     return { name: submission, files, ...findProvenance(files, provided) }
   })
   const typeScript = referenceSources(manifest)
-  const starter = starterSources(manifest)
-  const published = [...typeScript.solution, ...compiledSolutions(manifest), ...typeScript.engine]
-  const publishedHashes = allGramHashes(published)
+  const starter = allGramHashes(starterSources(manifest))
+  const published = anyOf(allGramHashes([...typeScript.solution, ...compiledSolutions(manifest)]), engineProtocols)
   const referenceSimilarity = programs.flatMap((program) => {
-    const share = overlapFraction(ownHashes(program, starter), publishedHashes)
+    const share = overlapFraction(ownHashes(program, starter), published)
     return share === null ? [] : [[program.name, share] as const]
   })
   return {
     lab: manifest.id,
-    pairs: similarPairs(programs, { common: [...starter, ...published] }),
+    pairs: similarPairs(programs, { common: anyOf(starter, published) }),
     referenceSimilarity: new Map(referenceSimilarity),
     hintShare: new Map(programs.map(({ name, hintShare }) => [name, hintShare])),
     ...(manifest.exports.includes('diagnosis') && {
@@ -51,18 +51,24 @@ export function labSimilarity(manifest: Manifest, labSubmissions: readonly LabSu
   }
 }
 
-let engineSources: string[] | undefined
+let engineHashes: ReadonlySet<number> | undefined
+
+/** Hashing the protocols takes about a second, so we wait for the first lookup, and every lab shares the result. */
+const engineProtocols: HashFilter = {
+  has: (hash) => (engineHashes ??= hashEngineProtocols()).has(hash),
+}
+
+function hashEngineProtocols(): Set<number> {
+  const paths = filesUnder(join(projectRoot, 'engine', 'protocols')).filter((path) => path.endsWith('.ts'))
+  return new Set(paths.flatMap(readIfExists).flatMap(gramHashes))
+}
 
 /** Returns the reference code that submissions are compared with. */
-export function referenceSources(manifest: Manifest): Record<'starter' | 'solution' | 'engine', string[]> {
+export function referenceSources(manifest: Manifest): Record<'starter' | 'solution', string[]> {
   const { id, files } = manifest
-  engineSources ??= filesUnder(join(projectRoot, 'engine', 'protocols'))
-    .filter((path) => path.endsWith('.ts'))
-    .flatMap(readIfExists)
   return {
     starter: files.map((file) => starterText(manifest, file)),
     solution: files.map((file) => join(foldersOf(id).solution, file)).flatMap(readIfExists),
-    engine: engineSources,
   }
 }
 

@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from 'node:util'
-import { kGrams, winnow } from './winnowing.ts'
+import { gramHashes, kGrams, winnow, type HashFilter } from './winnowing.ts'
 
 /** All of one submission's code for one lab. */
 export interface Program {
@@ -33,10 +32,8 @@ export interface SimilarPair {
 }
 
 export interface SimilarityOptions {
-  /**
-   * Code that's available to every student and is therefore ignored, such as the starter and the engine's protocols.
-   */
-  readonly common: readonly string[]
+  /** The k-grams to ignore because every student has that code, such as the starter and the engine's protocols. */
+  readonly common: HashFilter
   /** The minimum `share` for a pair to be reported, from 0 to 1. Default: 0.4. */
   readonly threshold?: number
   /**
@@ -54,7 +51,6 @@ export interface SimilarityOptions {
 /** Finds the pairs of programs that exceed the similarity thresholds, most similar first. */
 export function similarPairs(programs: readonly Program[], options: SimilarityOptions): SimilarPair[] {
   const { common, threshold = 0.4, minShared = 6, maxPrograms = 10 } = options
-  const known = allGramHashes(common)
   const fingerprints = programs.map((program) => [...ownHashes(program, common)])
   const occurrences = fingerprints.flatMap((own, index) => own.map((hash) => ({ hash, index })))
   const owners = Map.groupBy(occurrences, ({ hash }) => hash)
@@ -76,54 +72,38 @@ export function similarPairs(programs: readonly Program[], options: SimilarityOp
     const b = pair % programs.length
     const share = shared / Math.min(sizes[a]!, sizes[b]!)
     if (shared < minShared || share < threshold) continue
-    const matches = matchesOf(programs[a]!, programs[b]!, known)
+    const matches = matchesOf(programs[a]!, programs[b]!, common)
     pairs.push({ left: programs[a]!, right: programs[b]!, share, shared, matches })
   }
   return pairs.sort((a, b) => b.share - a.share || b.shared - a.shared || (pairKey(a) < pairKey(b) ? -1 : 1))
 }
 
 /** Returns the fraction of `own` that is also in `otherHashes`, or null if `own` is empty. */
-export function overlapFraction(own: ReadonlySet<number>, otherHashes: ReadonlySet<number>): number | null {
+export function overlapFraction(own: ReadonlySet<number>, otherHashes: HashFilter): number | null {
   if (own.size === 0) return null
-  return own.intersection(otherHashes).size / own.size
+  return [...own].filter((hash) => otherHashes.has(hash)).length / own.size
 }
 
 /** Returns a program's fingerprints, excluding common code. */
-export function ownHashes({ files, ignored }: Program, common: readonly string[]): Set<number> {
-  const known = allGramHashes(common)
-  const excluded = { has: (hash: number): boolean => known.has(hash) || ignored?.has(hash) === true }
+export function ownHashes({ files, ignored = new Set() }: Program, common: HashFilter): Set<number> {
+  const excluded = anyOf(common, ignored)
   return new Set(files.flatMap(({ text }) => winnow(kGrams(text), excluded).map(({ hash }) => hash)))
 }
 
-/** Caches the hashes of common code, because we compare every lab with the same engine protocols. */
-const textHashCache = new Map<string, readonly number[]>()
+const textHashCache = new Map<string, ReadonlySet<number>>()
 
-/**
- * Caches the combined hash sets for recent lists of common code, newest last. Each set takes about 5 MB and half a
- * second to build.
- */
-const listHashCache: { readonly texts: readonly string[]; readonly hashes: ReadonlySet<number> }[] = []
-const maxCachedLists = 8
+/** Recognizes all k-grams, without winnowing. Each text is cached indefinitely, so only pass the course's own code. */
+export function allGramHashes(texts: readonly string[]): HashFilter {
+  return anyOf(...texts.map((text) => textHashCache.getOrInsertComputed(text, () => new Set(gramHashes(text)))))
+}
 
-/**
- * Returns the hashes of all k-grams, without winnowing. Results are cached indefinitely, so only pass the course's own
- * code.
- */
-export function allGramHashes(texts: readonly string[]): ReadonlySet<number> {
-  const known = listHashCache.find((list) => isDeepStrictEqual(list.texts, texts))
-  if (known !== undefined) return known.hashes
-  const all = new Set<number>()
-  for (const text of texts) {
-    const hashes = textHashCache.getOrInsertComputed(text, () => kGrams(text).map(({ hash }) => hash))
-    for (const hash of hashes) all.add(hash)
-  }
-  listHashCache.push({ texts: [...texts], hashes: all })
-  if (listHashCache.length > maxCachedLists) listHashCache.shift()
-  return all
+/** Acts as a union without building one, which takes half a second if it includes the engine's protocols. */
+export function anyOf(...filters: HashFilter[]): HashFilter {
+  return { has: (hash) => filters.some((filter) => filter.has(hash)) }
 }
 
 /** Finds all shared k-grams, without winnowing, and merges those that overlap or touch in both programs. */
-function matchesOf(left: Program, right: Program, known: ReadonlySet<number>): Match[] {
+function matchesOf(left: Program, right: Program, known: HashFilter): Match[] {
   const otherHashes = firstOccurrences(right)
   const found = [...firstOccurrences(left)]
     .flatMap(([hash, location]): Match[] => {

@@ -12,7 +12,7 @@ export interface Fingerprint {
   readonly to: number
 }
 
-type HashFilter = Pick<ReadonlySet<number>, 'has'>
+export type HashFilter = Pick<ReadonlySet<number>, 'has'>
 
 /** The noise threshold k. Shorter matches come from the language's syntax rather than from copying. */
 export const gramTokens = 20
@@ -29,6 +29,10 @@ export function kGrams(text: string): Fingerprint[] {
     grams.push({ hash: hashGram(codes, start), from: tokens[start]!.line, to: last.line })
   }
   return grams
+}
+
+export function gramHashes(text: string): number[] {
+  return kGrams(text).map(({ hash }) => hash)
 }
 
 /**

@@ -290,7 +290,7 @@ function findSolutionOverlaps(
   return manifests.flatMap((manifest) => {
     const { starter, solution } = referenceSources(manifest)
     const files = solution.map((text, i) => ({ path: String(i), text }))
-    const solutionHashes = ownHashes({ name: manifest.id, files }, starter)
+    const solutionHashes = ownHashes({ name: manifest.id, files }, allGramHashes(starter))
     return hashedFiles
       .map(({ path, hashes }): SolutionOverlap => ({
         lab: manifest.id,

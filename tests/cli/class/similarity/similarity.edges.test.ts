@@ -14,7 +14,7 @@ import {
   type LineRange,
   type Program,
 } from '../../../../cli/class/similarity/similarity.ts'
-import { kGrams, gramTokens, windowGrams, winnow } from '../../../../cli/class/similarity/winnowing.ts'
+import { gramHashes, kGrams, gramTokens, windowGrams, winnow } from '../../../../cli/class/similarity/winnowing.ts'
 import type { TaskVerdict } from '../../../../cli/grading/report.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
@@ -42,7 +42,7 @@ const programOf = (name: string, letters: string): Program => ({
   name,
   files: letters.split(' ').map((own, i) => ({ path: 'zyx'[i]!, text: textOf(own) })),
 })
-const anyPair = { common: [], threshold: 0, minShared: 1 }
+const anyPair = { common: new Set(), threshold: 0, minShared: 1 }
 const formatRange = ({ path, from, to }: LineRange): string => `${path}${from}-${to}`
 
 it.each([
@@ -56,18 +56,18 @@ it.each([
 ])('reports the matching lines for a pair with %s', (_, left, right, common, matches) => {
   const [pair] = similarPairs([programOf('ann', left), programOf('bob', right)], {
     ...anyPair,
-    common: [textOf(common)],
+    common: allGramHashes([textOf(common)]),
   })
   expect(pair!.matches.map((match) => `${formatRange(match.left)} ${formatRange(match.right)}`)).toEqual(matches)
 })
 
 it('two programs are reported as similar when they exactly meet the thresholds for shared hashes', () => {
   const programs = [programOf('ann', 'ab cd'), programOf('bob', 'ab efghi')]
-  const [shared, own] = [programOf('', 'ab'), programs[0]!].map((program) => ownHashes(program, []).size) as [
+  const [shared, own] = [programOf('', 'ab'), programs[0]!].map((program) => ownHashes(program, new Set()).size) as [
     number,
     number,
   ]
-  const limits = { common: [], threshold: shared / own, minShared: shared }
+  const limits = { common: new Set(), threshold: shared / own, minShared: shared }
   expect(similarPairs(programs, limits)).toMatchObject([{ shared, share: shared / own }])
   expect(similarPairs(programs, { ...limits, minShared: shared + 1 })).toEqual([])
   expect(similarPairs(programs, { ...limits, threshold: shared / own + 0.01 })).toEqual([])
@@ -91,11 +91,12 @@ it('sorts pairs by the fraction of shared code, then by match count, then by nam
   expect(names('vwx')).toEqual(['vw', 'vx', 'wx'])
 })
 
-it('allGramHashes() returns the same k-gram hashes whether or not earlier calls cached some of the texts', () => {
-  const hashes = (...all: string[]) =>
-    new Set(all.flatMap((letters) => kGrams(textOf(letters)).map(({ hash }) => hash)))
-  for (const list of [['a', 'b'], ['a', 'c'], ['a'], ['a', 'b', 'c'], ['a', 'b']])
-    expect(allGramHashes(list.map(textOf))).toEqual(hashes(...list))
+it('allGramHashes() recognizes the same k-grams whether or not earlier calls cached some of the texts', () => {
+  const hashes = (...all: string[]) => new Set(all.map(textOf).flatMap(gramHashes))
+  for (const list of [['a', 'b'], ['a', 'c'], ['a'], ['a', 'b', 'c'], ['a', 'b']]) {
+    const known = allGramHashes(list.map(textOf))
+    expect(new Set([...hashes('abc')].filter((hash) => known.has(hash)))).toEqual(hashes(...list))
+  }
   expect(hashes('a').size).toBe(1)
   expect(hashes('ab').size).toEqual(gramTokens + 1)
 })

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { itemStatistics, type SubmissionReport } from '../../../../cli/class/outputs/item-analysis.ts'
-import { similarPairs, type Program } from '../../../../cli/class/similarity/similarity.ts'
+import { allGramHashes, similarPairs, type Program } from '../../../../cli/class/similarity/similarity.ts'
 import { tokensOf } from '../../../../cli/grading/lab/tokens.ts'
 import { kGrams, gramTokens, windowGrams, winnow } from '../../../../cli/class/similarity/winnowing.ts'
 import type { TaskVerdict } from '../../../../cli/grading/report.ts'
@@ -110,7 +110,7 @@ describe('similarPairs', () => {
     const [pair, ...others] = similarPairs(
       [programOf('ann', originalCode), programOf('bob', renamed), programOf('cem', solution)],
       {
-        common: [starter],
+        common: allGramHashes([starter]),
       },
     )
     expect(others).toEqual([])
@@ -124,13 +124,17 @@ describe('similarPairs', () => {
   })
 
   it('ignores common code and code that more than ten programs share', () => {
-    expect(similarPairs([programOf('ann', starter), programOf('bob', starter)], { common: [starter] })).toEqual([])
     expect(
-      similarPairs([programOf('ann', solution), programOf('bob', solution)], { common: [starter, solution] }),
+      similarPairs([programOf('ann', starter), programOf('bob', starter)], { common: allGramHashes([starter]) }),
+    ).toEqual([])
+    expect(
+      similarPairs([programOf('ann', solution), programOf('bob', solution)], {
+        common: allGramHashes([starter, solution]),
+      }),
     ).toEqual([])
     const many = Array.from({ length: 11 }, (_, i) => programOf(`student ${i}`, originalCode))
-    expect(similarPairs(many.slice(1), { common: [] })).toHaveLength(45)
-    expect(similarPairs(many, { common: [] })).toEqual([])
+    expect(similarPairs(many.slice(1), { common: new Set() })).toHaveLength(45)
+    expect(similarPairs(many, { common: new Set() })).toEqual([])
   })
 })
 

@@ -44,7 +44,7 @@ export function testStudentRepository(labs?: string) {
     for (const manifest of manifests) {
       const { starter, solution } = referenceSources(manifest)
       const solutionFiles = solution.map((text, i) => ({ path: String(i), text }))
-      const solutionHashes = ownHashes({ name: '', files: solutionFiles }, starter)
+      const solutionHashes = ownHashes({ name: '', files: solutionFiles }, allGramHashes(starter))
       for (const { path, hashes } of code) {
         const share = overlapFraction(solutionHashes, hashes) ?? 0
         // An incident's fix is only a few lines, so a single common idiom can be a tenth of it.
