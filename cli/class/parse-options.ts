@@ -1,5 +1,5 @@
 import { TextDecoder } from '@exodus/bytes/encoding-browser.js'
-import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
+import { readManifests, readManifestsFor, type Manifest } from '../grading/lab/manifest.ts'
 import { requireLab } from '../labs/resolve-lab.ts'
 import { UsageError } from '../shared/failure.ts'
 import { isTimeZone } from './roster/time-zones.ts'
@@ -30,14 +30,13 @@ export function checkEncoding(encoding: string | undefined): void {
  * opt-in.
  */
 export function parseLabList(text: string | undefined): Manifest[] {
-  const all = readManifests()
-  if (text === undefined) return all.filter(({ graded, optIn }) => graded && !optIn)
+  if (text === undefined) return readManifests().filter(({ graded, optIn }) => graded && !optIn)
   // A challenge is always graded along with its parent lab, so naming a challenge selects that lab.
   const ids = text
     .split(',')
     .map((name) => requireLab(name.trim()))
     .map(({ id, challengeOf }) => challengeOf ?? id)
-  return all.filter(({ id }) => ids.includes(id))
+  return readManifestsFor(ids)
 }
 
 export function parseDateOrder(text: string | undefined): DayOrder | undefined {

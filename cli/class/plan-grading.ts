@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import type { Key } from '../grading/key.ts'
-import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
+import { readManifestsFor, type Manifest } from '../grading/lab/manifest.ts'
 import { atRevision, describeOldRevisions, parseRevision, revisionsOf } from '../grading/lab/revisions.ts'
 import { parseCount } from '../shared/batch/parse-count.ts'
 import { parseShard, type Shard } from '../shared/batch/shard.ts'
@@ -102,9 +102,7 @@ export async function planGrading(
   }
   const timeEditor = new TimeEditor(parseTimeEdits(request, declaration))
   const built = buildTerm({ ...declaration, settings, editTimes: (own) => timeEditor.apply(own) })
-  const manifests = readManifests()
-    .filter(({ id }) => built.settings.labs.includes(id))
-    .map((manifest) => atRevision(manifest, revisions))
+  const manifests = readManifestsFor(built.settings.labs).map((manifest) => atRevision(manifest, revisions))
   const { term, ...chosen } = chooseColumns(
     { ...built, labSubmissions: withDigests(built, manifests) },
     declaration.earlier,

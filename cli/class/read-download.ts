@@ -1,4 +1,5 @@
 import { UsageError } from '../shared/failure.ts'
+import { challengeFor } from '../grading/challenge.ts'
 import { readManifests, type Manifest } from '../grading/lab/manifest.ts'
 import type { PublicTests } from '../grading/submission/choose-work.ts'
 import type { Scan } from '../../course/labs/submission/scan.ts'
@@ -46,7 +47,7 @@ export interface DownloadOptions extends Pick<AssignmentRules, 'due' | 'late' | 
 /** Finds the submissions in a platform's download, reads their code for each lab, and matches them to students. */
 export async function readDownload(path: string, options: DownloadOptions): Promise<ReadDownload> {
   const { manifests: requested, labsSpecified, roster, due, late, zone, anyway, earlier } = options
-  const challenges = readManifests().filter(({ challengeOf }) => requested.some(({ id }) => id === challengeOf))
+  const challenges = requested.flatMap(({ id }) => challengeFor(id) ?? [])
   const found = await findSubmissions(path, { manifests: [...requested, ...challenges], people: roster ?? null })
   if (found.submissions.length === 0) {
     throw new UsageError(

@@ -1,10 +1,10 @@
-import { medalOf, type Medal } from '../../course/labs/challenges.ts'
-import { readManifests, type Manifest } from './lab/manifest.ts'
+import { challengeIdOf, medalOf, type Medal } from '../../course/labs/challenges.ts'
+import { readManifestsFor, type Manifest } from './lab/manifest.ts'
 import { passedTasks, whyNotRun, type ChallengeResult, type LabReport } from './report.ts'
 
 /** Returns a lab's challenge, or undefined if it has none. */
-export function challengeFor(lab: string, manifests = readManifests()): Manifest | undefined {
-  return manifests.find(({ challengeOf }) => challengeOf === lab)
+export function challengeFor(lab: string): Manifest | undefined {
+  return readManifestsFor([challengeIdOf(lab)]).find(({ challengeOf }) => challengeOf === lab)
 }
 
 export function medalIn(report: Pick<LabReport, 'tasks'>): Medal | 'none' {

@@ -56,7 +56,7 @@ export function splitTask(target: string): readonly [lab: string, task?: string]
 /** Finds a lab by name, and throws a usage error unless exactly one fits. */
 export function requireLab(name: string): Manifest {
   // Another lab's manifest may be invalid.
-  if (manifestFiles().has(name)) return findManifest(name)
+  if (manifestFiles([name]).has(name)) return findManifest(name)
   const manifests = readManifests()
   const matches = matchLabs(manifests, name)
   if (matches.length === 1) return matches[0]!

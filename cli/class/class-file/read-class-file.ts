@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path'
 import { fileKinds } from '../../../shared/file-limits.ts'
-import { maxPoints, readManifests } from '../../grading/lab/manifest.ts'
+import { listLabIds, maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { decodeInput, readInput } from '../../shared/read-input.ts'
 import { errorAt, parseYaml, quote, type YamlValue } from '../../shared/yaml-file.ts'
@@ -170,13 +170,12 @@ function checkEntry(entry: Entry, { path, assignments }: ClassFile): void {
   const { name, kind, labs, weight } = entry
   const fail = (problem: string, fix: string): UsageError => errorAt(path, entry.line, `${quote(name)} ${problem}`, fix)
   const before = assignments.slice(0, assignments.indexOf(entry))
-  const manifests = readManifests()
   if (!/^[\p{L}\p{N}][\p{L}\p{M}\p{N} _.+-]{0,59}$/u.test(name))
     throw fail(
       "can't be the name of a directory.",
       'Use up to 60 letters, digits, spaces, and hyphens, such as week-3.',
     )
-  const isOtherLab = manifests.some(({ id }) => id === name) && !(kind === 'labs' && labs.includes(name))
+  const isOtherLab = listLabIds().includes(name) && !(kind === 'labs' && labs.includes(name))
   if (reservedNames.test(name) || isOtherLab || before.some((other) => other.name.toLowerCase() === name.toLowerCase()))
     throw fail('is already the name of a lab, an assignment, or a part of the results.', 'Choose another name.')
   if (weight === undefined && assignments.some((other) => other.weight !== undefined))
@@ -185,7 +184,7 @@ function checkEntry(entry: Entry, { path, assignments }: ClassFile): void {
       "Add one, such as weight: 25, or weight: 0 if it doesn't count.",
     )
   if (kind !== 'labs') return
-  if ((weight ?? 0) > 0 && manifests.every((manifest) => !labs.includes(manifest.id) || maxPoints(manifest) === 0))
+  if ((weight ?? 0) > 0 && readManifestsFor(labs).every((manifest) => maxPoints(manifest) === 0))
     throw fail('has a weight, but its labs are worth no points.', 'Set weight: 0')
   for (const other of before) {
     const shared = other.labs.find((lab) => labs.includes(lab))

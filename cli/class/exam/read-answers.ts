@@ -111,7 +111,8 @@ function checkColumns(file: string, meanings: readonly (Meaning | undefined)[], 
 
 function columnMeaning(header: string): Meaning | undefined {
   const name = normalizeHeader(header.replace(/\s\(\D*\)/, '')).replace(/^(?:what is |enter )?your /, '')
-  const isOneOf = (...fields: Parameters<typeof headersFor>[0][]): boolean => fields.flatMap(headersFor).includes(name)
+  const isOneOf = (...fields: Parameters<typeof headersFor>[0][]): boolean =>
+    fields.some((field) => headersFor(field).includes(name))
   if (isOneOf(...identityFields, 'name')) return 'identifier'
   if (isOneOf('first', 'last')) return 'name-part'
   if (isOneOf('handed_in') || name === 'start time') return 'time'

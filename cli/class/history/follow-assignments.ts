@@ -1,5 +1,5 @@
 /** Moves manual grades, grade history, and exam sheets to the new names of exams and imported assignments. */
-import { readManifests } from '../../grading/lab/manifest.ts'
+import { listLabIds } from '../../grading/lab/manifest.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { findFreeName, FrozenSheets, listExamDirectories } from '../exam/frozen-sheets.ts'
@@ -120,7 +120,7 @@ function listKnownAssignments(earlier: StoredTerm | undefined, out: string): Kno
 
 /** The class state may have an assignment's sheets and manual grades without the assignment. Sheets can be copied in too. */
 function findLeftovers(stored: readonly RemovedAssignment[], gradeKeys: string[], out: string): RemovedAssignment[] {
-  const used = [...readManifests().map(({ id }) => id), ...stored.map(({ gradesKey }) => gradesKey)]
+  const used = [...listLabIds(), ...stored.map(({ gradesKey }) => gradesKey)]
   const names = gradeKeys.filter((key) => !used.includes(key))
   const common = { max: 100, scores: null }
   const exams = listExamDirectories(out)

@@ -21,7 +21,7 @@ export function gradeTargets(sheet: ImportSheet, labs: readonly string[]): reado
   return targets
 }
 
-/** Cached, because the target columns are the same for every student and naming a new one reads all lab manifests. */
+/** Cached, because the target columns are the same for every student and naming a new one lists all the labs. */
 const targetCache = new WeakMap<ImportSheet, { readonly labs: string; readonly targets: readonly GradeTarget[] }>()
 
 function findTargets(sheet: ImportSheet, labs: readonly string[]): GradeTarget[] {

@@ -1,5 +1,5 @@
 /** Finds the platform's columns for the grades that aren't labs: exams, imported grades, and the term's. */
-import { readManifests } from '../../grading/lab/manifest.ts'
+import { listLabIds } from '../../grading/lab/manifest.ts'
 import { normalizeHeader } from './column-names.ts'
 
 /** These stand in for a lab's ID. No assignment can have their names, because a class file allows no parentheses. */
@@ -30,7 +30,7 @@ export function topicOf(id: string): string {
 
 /** Names a grade in a column's header. An assignment named `design` must not get the same header as `15-design`. */
 export function labelOf(grade: string): string {
-  const ids = readManifests().map(({ id }) => id)
+  const ids = listLabIds()
   if (ids.includes(grade)) return topicOf(grade)
   return ids.some((id) => normalizeHeader(topicOf(id)) === normalizeHeader(grade)) ? `${grade} assignment` : grade
 }

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs'
-import { readManifests } from '../../grading/lab/manifest.ts'
+import { listLabIds } from '../../grading/lab/manifest.ts'
 import { note } from '../messages/message.ts'
 import { rejectFutureGrades } from './moodle-times.ts'
 import { readCsvText } from './read-csv-text.ts'
@@ -10,7 +10,7 @@ import { asFlag } from '../spell-option.ts'
 export function readRoster(file: string, options: RosterOptions = {}): Roster {
   const { text, encoding } = readCsvText({ file, noun: 'roster', hint: rosterFormatHint }, options.encoding)
   const { spell = asFlag, label = file, zone } = options
-  const parsed = parseRoster(text, file, { labs: readManifests().map(({ id }) => id), ...options })
+  const parsed = parseRoster(text, file, { labs: listLabIds(), ...options })
   const sheet = parsed.sheet && {
     ...parsed.sheet,
     download: { path: label, savedAt: Math.round(statSync(file).mtimeMs) },

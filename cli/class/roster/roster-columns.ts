@@ -125,9 +125,10 @@ export function parseColumnOverrides(
   const normalizedHeader = header.map(normalizeHeader)
   const found = new Map<RosterField, number | undefined>()
   const forLabs: (readonly [string, string])[] = []
-  const manifests = readManifestsFor(labs.filter((id) => !isChallengeId(id)))
+  const findLab = (key: string): string | undefined =>
+    matchLab(readManifestsFor(labs.filter((id) => !isChallengeId(id))), key)?.id
   for (const { key, name } of columnPairs(text)) {
-    const lab = labs.includes(key) ? key : (otherGrades.get(key) ?? matchLab(manifests, key)?.id)
+    const lab = labs.includes(key) ? key : (otherGrades.get(key) ?? findLab(key))
     if (!rosterFields.includes(key as RosterField) && lab === undefined) {
       const all = [...rosterFields, ...otherGrades.keys()].join(', ')
       throw new UsageError(

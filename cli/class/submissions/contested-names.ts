@@ -1,5 +1,5 @@
 /** Tells a middle name that the roster lacks from another person's name that contains a student's. */
-import { readManifests } from '../../grading/lab/manifest.ts'
+import { listLabIds } from '../../grading/lab/manifest.ts'
 import { formerRows } from '../roster/identity.ts'
 import { nameKey, nameWords } from '../roster/name-keys.ts'
 import type { Student } from '../roster/student.ts'
@@ -47,7 +47,7 @@ function spellingOf({ identifiers, person, number }: Owner, student: Student): s
   const texts = [...identifiers.flat(), ...(person === undefined ? [] : [person])]
   const isKnown = [student, ...formerRows(student)].some((row) => texts.some((text) => hasName(row, text)))
   if (isKnown || (number !== undefined && number === student.number)) return onRoster
-  const labels = [...versionWords, ...readManifests().flatMap(({ id }) => nameWords(id))]
+  const labels = [...versionWords, ...listLabIds().flatMap((id) => nameWords(id))]
   const isLabel = (word: string): boolean => labels.includes(word) && !nameWords(student.name).includes(word)
   const name = person ?? texts.find((text) => fullName.test(text) && !nameWords(text).some(isLabel))
   return name === undefined ? undefined : nameKey(name)

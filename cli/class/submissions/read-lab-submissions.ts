@@ -1,6 +1,6 @@
 import { challengeFor } from '../../grading/challenge.ts'
 import { CompilerUnavailable } from '../../grading/lab-program.ts'
-import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { chooseWork, type ChosenWork, type NoWork, type PublicTests } from '../../grading/submission/choose-work.ts'
 import { messageWithoutPaths } from '../../../course/labs/submission/code-file.ts'
 import { scanSubmission } from '../../grading/submission/entries.ts'
@@ -36,11 +36,10 @@ export async function readLabSubmissions(
       missing: 'unclear',
       reason: `couldn't read the submission: ${messageWithoutPaths(error)}`,
     }))
-  const allLabs = readManifests()
   const labSubmissions: LabSubmission[] = []
   for (const manifest of manifests) {
     const work = toStoredWork(manifest.id, await choose(manifest, isOnlyLab), scan)
-    const challengeLab = challengeFor(manifest.id, allLabs)
+    const challengeLab = challengeFor(manifest.id)
     const challenge = challengeLab && toStoredChallenge(challengeLab.id, await choose(challengeLab, false))
     labSubmissions.push({ submission: name, lab: manifest.id, ...work, ...(challenge && { challenge }) })
   }

@@ -35,8 +35,10 @@ export function foldersOf(lab: string): LabFolders {
 /**
  * Maps lab IDs to manifest paths. Peerlab's labs come first in course order, then labs from packages, then the user's
  * own.
+ *
+ * @param only the labs to look for. Default: all.
  */
-export function manifestFiles(): ReadonlyMap<string, string> {
+export function manifestFiles(only?: readonly string[]): ReadonlyMap<string, string> {
   // In a clone, labs and their manifests are edited in place. An installed package uses its own manifests, because the
   // workspace's copies may be outdated.
   const [peerlab, ...others] = moduleRoots()
@@ -44,6 +46,7 @@ export function manifestFiles(): ReadonlyMap<string, string> {
   const files = new Map<string, string>()
   for (const root of new Set(roots)) {
     for (const lab of namesIn(join(root, 'labs'))) {
+      if (only !== undefined && !only.includes(lab)) continue
       const file = join(root, 'labs', lab, 'manifest.json')
       // A lab directory without checks is just a student's working copy, not the lab's source.
       const isSource = !isInstalled || root === peerlab || hasContract(root, lab)

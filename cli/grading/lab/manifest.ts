@@ -22,9 +22,14 @@ export function readPackagedManifests(): Manifest[] {
   return Array.from(manifestFiles(), ([lab, file]) => readManifest(lab, file))
 }
 
+/** Returns every lab's ID in course order, without parsing the manifests. */
+export function listLabIds(): string[] {
+  return [...manifestFiles().keys()]
+}
+
 /** Returns the manifests of these labs in course order, without parsing the others. Skips unknown IDs. */
 export function readManifestsFor(labs: readonly string[]): Manifest[] {
-  return [...manifestFiles()].filter(([lab]) => labs.includes(lab)).map(([lab, file]) => readManifest(lab, file))
+  return Array.from(manifestFiles(labs), ([lab, file]) => readManifest(lab, file))
 }
 
 function readManifest(lab: string, path: string): Manifest {
@@ -46,7 +51,7 @@ function restoreAdvice(path: string): string {
 /** Throws a `RangeError` unless the name selects one lab. For a user's input, `requireLab()` has better errors. */
 export function findManifest(name: string): Manifest {
   // Grading a class looks up IDs for every submission, so avoid parsing the other manifests.
-  const file = existsSync(labsFolder) ? manifestFiles().get(name) : undefined
+  const file = existsSync(labsFolder) ? manifestFiles([name]).get(name) : undefined
   if (file !== undefined) return readManifest(name, file)
   const manifests = readManifests()
   const manifest = matchLab(manifests, name)
