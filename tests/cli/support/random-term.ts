@@ -168,6 +168,9 @@ const randomTerm = fc.record({
   }),
 })
 
+/** These first terms are tested with all of their outputs, and the others without pages and reports. */
+export const renderedTermCount = 6
+
 /** Returns each term after its number. A seed gives the same first terms for any count. */
 export async function randomTerms(count: number) {
   return [...(await fc.sample(fc.noBias(randomTerm), cases(count))).entries()]

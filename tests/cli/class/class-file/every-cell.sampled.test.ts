@@ -2,6 +2,7 @@
 import { globSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { answerQuestion } from '../../../../cli/class/answer-question.ts'
+import { sample } from '../../../support/sample.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { gossipWith, writeClass } from '../../support/graded-class.ts'
@@ -53,13 +54,15 @@ function isRedundant(file: string, header: string[], column: number): boolean {
   return file !== 'roster.csv' && /^(?:id|name)$/i.test(header[column])
 }
 
-describe.each<[string, Record<string, string>]>([
+const classes: [string, Record<string, string>][] = [
   ['a plain roster', { 'roster.csv': roster }],
   ['a plain roster and a file of times', { 'roster.csv': roster, 'week.csv': times }],
   ['an export', { 'roster.csv': canvas }],
   ['an export and a file of times', { 'roster.csv': canvas, 'week.csv': times }],
   ['two exports', { 'roster.csv': canvas, 'week.csv': weeklyExport }],
-])('with %s', (_, rosters) => {
+]
+
+describe.each(sample(classes, ([name]) => name === 'an export and a file of times'))('with %s', (_, rosters) => {
   it('a changed cell changes an output, unless the run says that it skips that column', async () => {
     const files = { ...rosters, 'talks.csv': talks }
     const clean = await grade(files)
