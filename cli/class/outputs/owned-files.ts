@@ -72,7 +72,9 @@ export class OwnedFiles {
       const obstacle = this.isOurs(path) ? parentsOf(path).find((parent) => this.#isFile(parent)) : path
       if (obstacle !== undefined) this.#moveAside(obstacle)
       appendFileSync(this.#journal, `${digest} ${path}\n`)
-      writeAtomically(join(this.#directory, path), content)
+      // A class has thousands of single reports, and the next run replaces any that a power failure has damaged.
+      const isReport = posix.basename(posix.dirname(path)) === 'reports'
+      writeAtomically(join(this.#directory, path), content, { flush: !isReport })
     }
     this.#hashes.set(path, digest)
   }
