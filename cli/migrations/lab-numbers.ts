@@ -1,4 +1,5 @@
 import type { StoredTerm } from '../class/term/assignment.ts'
+import { manifestFiles } from '../grading/lab/lab-folders.ts'
 import { matchLab, readManifests } from '../grading/lab/manifest.ts'
 import { preferMainLabs } from '../grading/lab/match-names.ts'
 import { inputRequiredError } from '../shared/failure.ts'
@@ -19,8 +20,9 @@ export function confirmLabNumbers(
   const { assignments } = earlier
   const stored = assignments.find(({ name }) => name === assignment)?.labs ?? assignments.flatMap(({ labs }) => labs)
   const place = assignment === undefined ? '--labs' : `the class file's "${assignment}"`
-  const manifests = readManifests()
   const names = list.split(',').map((name) => name.trim())
+  if (names.every((name) => manifestFiles([name]).has(name))) return
+  const manifests = readManifests()
   const selected = names.map((name) => matchLab(manifests, name)?.id)
   for (const [i, name] of names.entries()) {
     const current = selected[i]

@@ -153,13 +153,15 @@ export function readColumns(value: YamlValue): string {
 }
 
 export function readRevisions(value: YamlValue | undefined): Revisions {
+  const listed = readEntries(value, 'revisions: { 16g-on-call: 1 }')
+  if (listed.length === 0) return {}
   const choices = Object.entries(revisionsOf()).map(([lab, latest]) => `${lab} (1 to ${latest})`)
   const help = { noun: 'revision', fix: `These labs have revisions: ${choices.join(', ')}.` }
-  const entries = readEntries(value, 'revisions: { 16g-on-call: 1 }').map(([name, revision]) => {
+  const entries = listed.map(([name, revision]) => {
     const lab = toLabId(name)
     return `${lab}=${readChecked(revision, (text) => parseRevision(`${lab}=${text}`), help)}`
   })
-  return entries.length === 0 ? {} : withLine(value!, () => parseRevision(entries.join()))
+  return withLine(value!, () => parseRevision(entries.join()))
 }
 
 export type Entries = readonly (readonly [key: string, value: YamlValue])[]

@@ -77,7 +77,11 @@ export async function chooseWork(
     return paths.length === 0 ? [] : [`${formatNames(paths)} may hold work that wasn't graded`]
   }
   const edited = found.filter((candidate) => !candidate.isStarter)
-  if (edited.length === 0) return { ...explainNoWork(scan, manifest, found, unread), skipped: describeSkipped([]) }
+  if (edited.length === 0) {
+    // Most students leave out the challenge, so their other files raise no question about it.
+    const skipped = manifest.challengeOf === undefined ? describeSkipped([]) : []
+    return { ...explainNoWork(scan, manifest, found, unread), skipped }
+  }
 
   const { candidates: versions, remarks } = shortlist(edited, scan.files, manifest, options.prefersInPlace)
   const names = formatNames(versions.map((each) => nameOf(each, versions)))
