@@ -72,7 +72,7 @@ describe.each([
     return { runs, result: await runs.gradeWith(entry) }
   }
 
-  it("withholds that student's lab and term grade on every run, and nobody else's", async () => {
+  it("withholds that student's lab and term grade on every run, and nobody else's, until it's kept", async () => {
     const { runs } = await ask()
     const result = await runs.gradeWith(entry)
     expect([result.exitCode, questionsIn(result)]).toEqual([
@@ -84,17 +84,19 @@ describe.each([
       { bob: '25' },
       { bob: '62.5', cem: '50' },
     ])
+    await answer(runs, result, 'keep')
+    const { exitCode } = await runs.gradeWith(entry)
+    expect([exitCode, runs.byId('week').ann, runs.imported().ann]).toEqual([0, entry, undefined])
   })
 
   it.each([
-    ['keep', (runs, result) => answer(runs, result, 'keep'), entry, undefined],
-    ['replace', (runs, result) => answer(runs, result, 'replace'), ours, ours],
-    ['class set', (runs) => runs.set('ann', '70'), '70', '70'],
-  ])('stays answered after "%s"', async (_, respond, counted, imported) => {
+    ['replace', (runs, result) => answer(runs, result, 'replace'), ours],
+    ['class set', (runs) => runs.set('ann', '70'), '70'],
+  ])('stays answered after "%s"', async (_, respond, counted) => {
     const { runs, result } = await ask()
     await respond(runs, result)
     const { exitCode } = await runs.gradeWith(entry)
-    expect([exitCode, runs.byId('week').ann, runs.imported().ann]).toEqual([0, counted, imported])
+    expect([exitCode, runs.byId('week').ann, runs.imported().ann]).toEqual([0, counted, counted])
   })
 })
 

@@ -1,7 +1,7 @@
 /** What the instructor reads after a restore, and whether its commands bring back the grades from before it. */
 import { beforeEach, describe, expect, it } from 'vitest'
 import { backUpClass } from '../../../../cli/class/history/backups.ts'
-import { readStoredClass } from '../../../../cli/class/history/state.ts'
+import { ClassState, readStoredClass } from '../../../../cli/class/history/state.ts'
 import { regradeClass } from '../../../../cli/class/regrade-class.ts'
 import { copyRelease } from '../../../released/releases.ts'
 import { keywordGrader, writeFiles } from '../../support/class.ts'
@@ -63,7 +63,11 @@ describe('manual grades', () => {
     const why = 'because '.repeat(40).trim()
     runs.setRoster([roster, ...ids.map((id) => `${id},`)].join('\n'))
     await runs.gradeFile()
-    for (const id of ids) await set(id, 'gossip', '5', why)
+    await set(ids[0], 'gossip', '5', why)
+    const state = ClassState.open(runs.path('grades/class.sqlite'))
+    const stored = state.read()
+    state.store({ ...stored, manualGrades: ids.map((student) => ({ ...stored.manualGrades[0], student })) })
+    state.close()
     const lines = report(await restore()).split('\n')
     expect(lines.slice(1, 33)).toEqual(
       ids.map((id) => `  ${id}, 03-gossip: 5 of 100 points ("${why}") → no manual grade`),

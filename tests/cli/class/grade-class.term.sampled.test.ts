@@ -8,6 +8,7 @@ import { strFromU8, unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { maskTitles } from '../../support/mask-titles.ts'
+import { releaseTest } from '../../support/sample.ts'
 import { Instructor } from '../support/instructor.ts'
 
 const solution = (path: string): string => readFileSync(new URL(`../../../solutions/${path}`, import.meta.url), 'utf8')
@@ -194,7 +195,7 @@ it('grades a term over several runs', async () => {
   await matches('term/report-bob', instructor.show('from-canvas.txt') + show(/talk\/reports\/102\.html$/))
 })
 
-it('grades two downloads with flags instead of a class file', async () => {
+releaseTest('grades two downloads with flags instead of a class file', async () => {
   const instructor = new Instructor()
   const shared = '--key peerlab.key --out grades --jobs 2 --as-of 2026-03-01'
   const roster = (ann: string, bob: string): string =>
