@@ -14,7 +14,7 @@ import {
   type LineRange,
   type Program,
 } from '../../../../cli/class/similarity/similarity.ts'
-import { gramHashes, kGrams, gramTokens, windowGrams, winnow } from '../../../../cli/class/similarity/winnowing.ts'
+import { gramHashes, gramTokens, windowGrams, winnow } from '../../../../cli/class/similarity/winnowing.ts'
 import type { TaskVerdict } from '../../../../cli/grading/report.ts'
 import { starterText } from '../../../../cli/grading/lab/starter.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
