@@ -55,6 +55,6 @@ test('a handle snaps to the nearest step within its range, and follows the point
     ['move', 99],
   ])
     await handle.trigger(`pointer${type}`, { clientX, clientY: 0, pointerId: 1 })
-  for (const key of ['ArrowUp', 'ArrowDown', 'ArrowDown']) await handle.trigger('keydown', { key })
+  for (const key of ['ArrowDown', 'ArrowUp', 'ArrowUp']) await handle.trigger('keydown', { key })
   expect(handle.emitted('update:modelValue').flat()).toEqual([15, 0, 20, 15, 20])
 })
