@@ -1,9 +1,9 @@
 import { useEventListener } from '@vueuse/core'
 import { overlaySelector } from '../../../ui/page/use-keys.ts'
 
-const textFields = 'textarea, input:is(:not([type]), [type=text], [type=search])'
+const textFields = 'textarea, input:is(:not([type]), [type=text], [type=search], [type=number])'
 /** A button with a `tabindex` belongs to a group in which the arrows move the focus. */
-const controlsWithoutArrows = 'input:is([type=number], [type=checkbox]), button:not([tabindex]), a, [role=dialog]'
+const controlsWithoutArrows = 'input[type=checkbox], button:not([tabindex]), a, [role=dialog]'
 const regionsWithArrows = '.demo-control, [data-keeps-focus]'
 
 /**
@@ -33,8 +33,9 @@ export function releaseFocusForClicker(): void {
 function isForDeck(key: string, control: Element, isClicked: boolean): boolean {
   if (key === 'PageDown' || key === 'PageUp') return true
   if (key === 'Escape') return control.matches('button, a') && document.querySelector(overlaySelector) !== null
-  // A count has no use for the characters that clickers send for Next and for blackout.
-  if (!key.startsWith('Arrow')) return /^[ b.]$/i.test(key) && control.matches('[inputmode=numeric]')
+  // Up and Down change a count, but it has no use for the other keys that clickers send.
+  if (control.matches('[inputmode=numeric]')) return /^(?:[ b.]|ArrowLeft|ArrowRight)$/i.test(key)
+  if (!key.startsWith('Arrow')) return false
   if (control.matches(textFields)) return (control as HTMLInputElement).value === ''
   // A list keeps the focus if it's closed without a change.
   if (control.matches('select')) return isClicked

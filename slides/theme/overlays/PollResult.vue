@@ -8,6 +8,7 @@ import { strings } from '../strings.ts'
 
 const typed = ref<number | ''>('')
 
+/** A result ends the vote, so it takes Enter. Leaving the field could publish half of a number. */
 function markNumber(): void {
   if (typed.value !== '') polls.resolve(typed.value, '')
 }
@@ -19,7 +20,7 @@ function markMetric(index: string): void {
 </script>
 
 <template>
-  <div class="poll-result">
+  <form class="poll-result" @submit.prevent="markNumber">
     <!-- The values aren't listed, because a single window is also the projector. -->
     <ActionSelect v-if="shownDemo" :aria-label="strings.polls.markMetric" @choose="markMetric">
       <option value="" disabled>{{ strings.polls.markMetric }}</option>
@@ -31,9 +32,8 @@ function markMetric(index: string): void {
       step="any"
       :placeholder="strings.polls.markNumber"
       :aria-label="strings.polls.markNumber"
-      @change="markNumber"
     />
-  </div>
+  </form>
 </template>
 
 <style scoped>

@@ -14,9 +14,11 @@ test('the presenter marks one of the demo’s metrics or a typed number, but not
   }
   const page = mount(PollResult)
   expect(page.text()).not.toContain('535')
-  await page.get('input').setValue('')
+  await page.trigger('submit')
   await page.get('select').setValue('1')
+  await page.get('input').setValue('4')
   await page.get('input').setValue('0')
+  await page.trigger('submit')
   expect(resolve.mock.calls).toEqual([
     [535, 'ms'],
     [0, ''],

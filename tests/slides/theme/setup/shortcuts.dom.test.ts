@@ -67,8 +67,10 @@ test("an arrow key that moves a figure's slider doesn't turn the slide, but a cl
 })
 
 test.each([
-  ['ArrowRight', '<input type="number" value="12">', true],
-  ['ArrowUp', '<input type="number" value="12">', true],
+  ['ArrowRight', '<input type="number" inputmode="numeric" value="12">', true],
+  ['ArrowUp', '<input type="number" inputmode="numeric" value="12">', false],
+  ['ArrowLeft', '<input type="number" value="12">', false],
+  ['ArrowRight', '<input type="number">', true],
   ['b', '<input type="number" inputmode="numeric">', true],
   ['7', '<input type="number" inputmode="numeric">', false],
   ['.', '<input type="number">', false],
