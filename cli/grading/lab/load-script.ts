@@ -5,6 +5,7 @@ import { bundleLinkedScript, withStepCounters } from '../../../compiler/labs/bun
 import { importerName } from '../../../compiler/labs/library-stubs.ts'
 import type { importExport } from '../../../compiler/runtime/libraries.ts'
 import type { LabExports } from '../../../compiler/runtime/module-copies.ts'
+import { printable } from '../printable.ts'
 import { graderPrograms } from '../programs/programs.ts'
 import { hostCodecs } from '../sandbox/host-codecs.ts'
 import { RemoteSubject } from '../sandbox/remote-subject.ts'
@@ -13,9 +14,17 @@ import type { begin } from '../sandbox/shared-realm.ts'
 
 const scripts = new Map<string, Script>()
 
+let hasWarned = false
+
 // The sandbox ignores a promise that lab code rejects, so only one of this realm's own may end the process.
 process.on('unhandledRejection', (reason, promise) => {
-  if (promise instanceof Promise && process.listenerCount('unhandledRejection') === 1) throw reason
+  if (promise instanceof Promise) {
+    if (process.listenerCount('unhandledRejection') === 1) throw reason
+  } else if (!hasWarned) {
+    hasWarned = true
+    console.error(printable(`Warning: An async function in the lab threw ${String(reason)}`))
+    console.error('The run continued, as it does in the grader. To find the line, make the function synchronous.')
+  }
 })
 
 /**
