@@ -38,7 +38,7 @@ jobs:
           || github.event.repository.private && github.event_name != 'workflow_dispatch' && '["ubuntu-24.04"]'
           || '["ubuntu-24.04", "macos-latest", "windows-latest"]') }}
         command:
-          - npm run typecheck && npx tsc --noEmit && npm run lint && npm test
+          - npm run typecheck && npm run lint && npm test
           - npm run test:full -- --shard=1/3
           - npm run test:full -- --shard=2/3
           - npm run test:full -- --shard=3/3

@@ -110,16 +110,19 @@ test('runs the lab file again once it is fixed', async () => {
   await expectRunOf(solution)
 })
 
-test('the slide shows an error for an infinite loop, still allows navigation, and recovers once the code is fixed', async () => {
-  const endless = solution.replace(handler, `${handler}\n    for (;;) {}`)
-  await withShortTimeout(page, 8000, () => expectMessage(endless, /didn't respond within .* infinite loop/))
-  await page.keyboard.press('PageDown')
-  await eventually(() => slideNumber(page)).toBe(slide + 1)
-  student.save(solution)
-  await page.keyboard.press('PageUp')
-  await eventually(() => slideNumber(page)).toBe(slide)
-  await expectRunOf(solution)
-})
+releaseTest(
+  'the slide shows an error for an infinite loop, still allows navigation, and recovers once the code is fixed',
+  async () => {
+    const endless = solution.replace(handler, `${handler}\n    for (;;) {}`)
+    await withShortTimeout(page, 8000, () => expectMessage(endless, /didn't respond within .* infinite loop/))
+    await page.keyboard.press('PageDown')
+    await eventually(() => slideNumber(page)).toBe(slide + 1)
+    student.save(solution)
+    await page.keyboard.press('PageUp')
+    await eventually(() => slideNumber(page)).toBe(slide)
+    await expectRunOf(solution)
+  },
+)
 
 releaseTest('a failed check’s replay link opens the debugger on the student’s code at the failing event', async () => {
   const mistake = mistakes.find(({ name }) => name === 'ignores-ttl')!

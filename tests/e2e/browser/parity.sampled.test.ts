@@ -9,7 +9,7 @@ import { passedTasks } from '../../../cli/grading/report.ts'
 import { solutionText } from '../../../cli/labs/starter/solution-text.ts'
 import { dirWith } from '../../cli/support/class.ts'
 import { memoize } from '../../support/memoize.ts'
-import { isRelease } from '../../support/sample.ts'
+import { isRelease, sample } from '../../support/sample.ts'
 import { hasWebKit } from '../support/webkit.ts'
 import { gradeInSandbox, useChromium, useWebKit } from './parity/graders.ts'
 import { ownCases } from './parity/own-cases.ts'
@@ -18,13 +18,15 @@ import { submissionOf, submissionsOf, type Submission } from './parity/submissio
 
 const runsWebKit = isRelease && hasWebKit
 
-const own = ownCases.map(({ name, lab: id = '00-hello', top = '', perNode = '', helpers, ...expected }) => {
-  const lab = findManifest(id)
-  const main = `${solutionText(id, lab.files[0]).replace('this.#host = host', `$&; ${perNode}`)};\n${top}`
-  // One task shows how the code is treated, but WebKit can only run them all.
-  const tasks = runsWebKit ? undefined : [lab.tasks[0].id]
-  return { ...submissionOf(lab, name, { [lab.files[0]]: main, ...helpers }, tasks), ...expected }
-})
+const own = sample(ownCases, (_, i) => i % 4 === 0).map(
+  ({ name, lab: id = '00-hello', top = '', perNode = '', helpers, ...expected }) => {
+    const lab = findManifest(id)
+    const main = `${solutionText(id, lab.files[0]).replace('this.#host = host', `$&; ${perNode}`)};\n${top}`
+    // One task shows how the code is treated, but WebKit can only run them all.
+    const tasks = runsWebKit ? undefined : [lab.tasks[0].id]
+    return { ...submissionOf(lab, name, { [lab.files[0]]: main, ...helpers }, tasks), ...expected }
+  },
+)
 
 const grader = new Grader({ concurrency: 1 })
 const grade = memoize((submission: Submission) => gradeInSandbox(grader, submission))
@@ -51,7 +53,7 @@ describe('Chromium agrees with the sandbox', () => {
   })
 
   // The release tests do this for every lab, in labs-*.
-  test.skipIf(isRelease).each(['00-hello', '04-partitions-challenge', '16a-late-blocks'])(
+  test.skipIf(isRelease).each(['00-hello', '04-partitions-challenge'])(
     '%s: the solution passes, and the first known-wrong solution fails',
     async (id) => {
       const { solution, mistakes } = await submissionsOf(findManifest(id))
@@ -63,23 +65,26 @@ describe('Chromium agrees with the sandbox', () => {
     },
   )
 
-  test.each(replayCases)('the replay of $name is the run that the grader judged', async ({ task, changes, flags }) => {
-    const lab = findManifest('03-gossip')
-    const source = changes.reduce((text, change) => text.replaceAll(...change), solutionText(lab.id, 'gossip.ts'))
-    const submission = submissionOf(lab, '', { 'gossip.ts': source }, [task])
-    let judged
-    const { outcomes } = await gradeInSandbox(grader, submission, (_, run) => (judged = run.operations))
-    expect(await chromium.outcomes(submission)).toEqual(outcomes)
+  test.each(sample(replayCases, (_, i) => i === 1))(
+    'the replay of $name is the run that the grader judged',
+    async ({ task, changes, flags }) => {
+      const lab = findManifest('03-gossip')
+      const source = changes.reduce((text, change) => text.replaceAll(...change), solutionText(lab.id, 'gossip.ts'))
+      const submission = submissionOf(lab, '', { 'gossip.ts': source }, [task])
+      let judged
+      const { outcomes } = await gradeInSandbox(grader, submission, (_, run) => (judged = run.operations))
+      expect(await chromium.outcomes(submission)).toEqual(outcomes)
 
-    const spec = fromLink(outcomes[task].replay)
-    expect({ together: spec.together, mergesTimers: spec.mergesTimers }).toEqual(flags)
-    const { operations } = await replayInProcess(submission, spec)
-    expect(operations.slice(0, judged.length)).toEqual(judged)
+      const spec = fromLink(outcomes[task].replay)
+      expect({ together: spec.together, mergesTimers: spec.mergesTimers }).toEqual(flags)
+      const { operations } = await replayInProcess(submission, spec)
+      expect(operations.slice(0, judged.length)).toEqual(judged)
 
-    // Beyond 64 nodes, the seed decides which of them share a copy.
-    for (const each of [spec, { ...spec, actions: undefined, parameters: { style: 'gossip', size: 100 } }])
-      expect(await chromium.fingerprint(submission, each)).toBe((await replayInProcess(submission, each)).fingerprint)
-  })
+      // Beyond 64 nodes, the seed decides which of them share a copy.
+      for (const each of [spec, { ...spec, actions: undefined, parameters: { style: 'gossip', size: 100 } }])
+        expect(await chromium.fingerprint(submission, each)).toBe((await replayInProcess(submission, each)).fingerprint)
+    },
+  )
 })
 
 describe.runIf(runsWebKit)('WebKit agrees with the sandbox', () => {

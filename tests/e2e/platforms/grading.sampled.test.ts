@@ -23,7 +23,7 @@ import { classroom50Environment } from '../../cli/grading/formats/classroom50-en
 import { validateReport } from '../../cli/grading/formats/schemas.ts'
 import { peerlab } from '../../cli/support/peerlab.ts'
 import { unzipTo, Workbench } from '../../cli/class/platforms/platforms.ts'
-import { isRelease } from '../../support/sample.ts'
+import { isRelease, releaseTest } from '../../support/sample.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
 /** We use a lab that grades quickly, because these tests are about the platforms. */
@@ -162,7 +162,7 @@ describe.runIf(hasShell)("Gradescope's autograder", () => {
       return { place, run }
     }
 
-    it('downloads Node, and grades with it', async () => {
+    releaseTest('downloads Node, and grades with it', async () => {
       const { place, run } = unpack(bench.withOldNode())
       expect(await run('setup.sh')).toEqual({ code: 0, stdout: `${process.version}\n`, stderr: '' })
       submit(join(place, 'submission'), submissions['the solution'])

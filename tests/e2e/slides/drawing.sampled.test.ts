@@ -73,7 +73,7 @@ test("an edit's delayed update of the URL doesn't replace a broken link that was
   expect(new URL(page.url()).hash).toBe(broken)
 })
 
-test('a reload and a copied link keep the puzzle, and a pause before a drag crashes nothing', async () => {
+releaseTest('a reload and a copied link keep the puzzle, and a pause before a drag crashes nothing', async () => {
   const page = await visitor.open('#/playground?puzzle=4')
   async function hold(name: string): Promise<void> {
     await pointAt(page, name)

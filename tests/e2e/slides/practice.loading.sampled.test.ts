@@ -7,7 +7,7 @@ import { strings } from '../../../apps/practice/strings.ts'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { builtPractice } from '../../../cli/present/start/build-decks.ts'
 import { createContext } from '../../../cli/shared/context.ts'
-import { sample } from '../../support/sample.ts'
+import { releaseTest, sample } from '../../support/sample.ts'
 import { serveStatic } from '../../support/static-server.ts'
 import { eventually } from '../support/demo.ts'
 import { launchBrowser } from '../support/launch-browser.ts'
@@ -78,7 +78,7 @@ test.each(sample(readManifests(), ({ id }) => id === '03-gossip'))(
   },
 )
 
-test('an open tab still has the other labs after the network is gone', async () => {
+releaseTest('an open tab still has the other labs after the network is gone', async () => {
   const { url, page, errors } = await visit()
   const lastLab = page.waitForEvent('requestfinished', (request) => /sandbox-17-full-node-\w+\.js/.test(request.url()))
   await page.goto(`${url}#00-hello`)
@@ -91,7 +91,7 @@ test('an open tab still has the other labs after the network is gone', async () 
   expect(errors).toEqual([])
 })
 
-test("a check says that the compiler couldn't be downloaded, and the next one downloads it", async () => {
+releaseTest("a check says that the compiler couldn't be downloaded, and the next one downloads it", async () => {
   const { url, page } = await visit()
   await page.route(/esbuild/, (route) => route.abort())
   await page.goto(`${url}#00-hello/checks`)

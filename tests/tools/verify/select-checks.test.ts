@@ -39,7 +39,7 @@ test('the browser visits the changed decks in one run, except one that was only 
 
 test('of many importers, only the slow tests of other directories are left to CI', () => {
   const far = Array.from({ length: 9 }, (_, i) => `tests/e2e/${i}.slow.test.ts`)
-  const importers = ['tests/cli/main.test.ts', 'tests/cli/vitest/reporter.slow.test.ts', ...far]
+  const importers = ['tests/cli/main.test.ts', 'tests/cli/vitest/reporter.sampled.test.ts', ...far]
   const file = 'cli/vitest/task-text.ts'
   expect(selectChecks([edit(file)], new Map([[file, importers]])).deferred).toEqual(far)
 })

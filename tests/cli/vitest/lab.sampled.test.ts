@@ -42,17 +42,20 @@ test('own', () => new Hello({}).onMessage(1, { type: 'hello' }))`,
   expect(/InfiniteLoopError[^]*?(❯ .*)/.exec(output)![1]).toBe(`❯ Hello.onMessage ${helloFile}:6:5`)
 })
 
-test("in a lab's directory, only that lab runs, an infinite loop still fails, and no cache is left behind", async () => {
-  const workspace = new StudentWorkspace('00-hello', '06a-multiaddr')
-  workspace.write({ 'package.json': '{}', [helloFile]: hello('while (from !== -1) {}') })
-  workspace.cd('labs/00-hello')
-  const { tests } = await workspace.runVitest('labs', '-t', 'welcomes')
-  expect(tests.map(({ status }) => status)).toEqual(['skipped', 'failed'])
-  expect(tests[1]!.failureMessages!.join()).toContain('the loop in hello.ts, line 6 was still running')
-  expect(existsSync(join(workspace.dir, 'labs/00-hello/node_modules'))).toBe(false)
-})
+releaseTest(
+  "in a lab's directory, only that lab runs, an infinite loop still fails, and no cache is left behind",
+  async () => {
+    const workspace = new StudentWorkspace('00-hello', '06a-multiaddr')
+    workspace.write({ 'package.json': '{}', [helloFile]: hello('while (from !== -1) {}') })
+    workspace.cd('labs/00-hello')
+    const { tests } = await workspace.runVitest('labs', '-t', 'welcomes')
+    expect(tests.map(({ status }) => status)).toEqual(['skipped', 'failed'])
+    expect(tests[1]!.failureMessages!.join()).toContain('the loop in hello.ts, line 6 was still running')
+    expect(existsSync(join(workspace.dir, 'labs/00-hello/node_modules'))).toBe(false)
+  },
+)
 
-test('without the plugin, a lab still runs, and warns that nothing stops an infinite loop', async () => {
+releaseTest('without the plugin, a lab still runs, and warns that nothing stops an infinite loop', async () => {
   const workspace = new StudentWorkspace('06a-multiaddr')
   workspace.solve('06a-multiaddr')
   rmSync(join(workspace.dir, 'vitest.config.mts'))
@@ -61,7 +64,7 @@ test('without the plugin, a lab still runs, and warns that nothing stops an infi
   expect(output).toContain("Vitest is running without Peerlab's plugin")
 })
 
-test('a task that passes again after an edit counts for the new code', async () => {
+releaseTest('a task that passes again after an edit counts for the new code', async () => {
   const workspace = new StudentWorkspace('00-hello')
   for (const comment of ['first', 'second']) {
     workspace.write({
@@ -85,6 +88,7 @@ test("a student's own test imports a TypeScript source instead of its compiled o
     'labs/00-hello/own.test.ts': `import { expect, test } from 'vitest'
 import withExtension from './rank.js'
 import withoutExtension from './rank'
+import { releaseTest } from '../../support/sample.ts'
 test('own', () => expect([withExtension, withoutExtension]).toEqual(['source', 'source']))`,
   })
   expect((await workspace.runVitest('own.test')).tests).toMatchObject([{ status: 'passed' }])

@@ -11,6 +11,7 @@ import { readKey } from '../../../../cli/grading/key.ts'
 import { ClassRuns } from '../../support/class-runs.ts'
 import { captureOutput } from '../../support/class.ts'
 import { codeFromHints, sampleSheet } from '../../support/sample-sheets.ts'
+import { releaseTest } from '../../../support/sample.ts'
 
 const lab = '03-gossip'
 const gossip = codeFromHints(lab)
@@ -32,20 +33,23 @@ function prepare(runs: ClassRuns, code: Readonly<Record<string, string>>): Promi
   })
 }
 
-test('a resubmission changes no sheet, and a late joiner whose code hangs gets the provided listing', async () => {
-  const runs = new ClassRuns()
-  const store = new FrozenSheets({ out: runs.out, name: 'midterm' })
-  await prepare(runs, { bob: gossip })
-  const printed = store.find('bob')!
-  expect(printed.parts).toMatchObject([{ isProvided: false }])
-  const notes = await prepare(runs, { ann: 'export class Gossip { onStart() { for (;;); } }', bob: `\n${gossip}` })
-  expect(store.find('bob')).toEqual(printed)
-  expect(store.find('ann')!.parts).toMatchObject([{ isProvided: true }])
-  expect(notes).toMatchObject([
-    { text: "These students' sheets include a reference solution: ann." },
-    { text: expect.stringContaining("Kept these students' sheets"), student: { id: 'bob' } },
-  ])
-})
+releaseTest(
+  'a resubmission changes no sheet, and a late joiner whose code hangs gets the provided listing',
+  async () => {
+    const runs = new ClassRuns()
+    const store = new FrozenSheets({ out: runs.out, name: 'midterm' })
+    await prepare(runs, { bob: gossip })
+    const printed = store.find('bob')!
+    expect(printed.parts).toMatchObject([{ isProvided: false }])
+    const notes = await prepare(runs, { ann: 'export class Gossip { onStart() { for (;;); } }', bob: `\n${gossip}` })
+    expect(store.find('bob')).toEqual(printed)
+    expect(store.find('ann')!.parts).toMatchObject([{ isProvided: true }])
+    expect(notes).toMatchObject([
+      { text: "These students' sheets include a reference solution: ann." },
+      { text: expect.stringContaining("Kept these students' sheets"), student: { id: 'bob' } },
+    ])
+  },
+)
 
 test("with flags, a sheet on newer labs keeps the earlier sheet's key", async () => {
   const { out } = new ClassRuns()

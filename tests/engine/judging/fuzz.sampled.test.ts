@@ -8,6 +8,7 @@ import { contractOf } from '../../../cli/grading/lab/contract-of.ts'
 import { foldersOf } from '../../../cli/grading/lab/lab-folders.ts'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { importLabCode } from '../../support/import-lab-code.ts'
+import { releaseTest } from '../../support/sample.ts'
 
 const options = { passed: ['bad-input'] }
 
@@ -34,7 +35,7 @@ describe('the fuzzer', () => {
   )
 })
 
-test.each([
+releaseTest.each([
   {
     bug: 'ignores votes for a later view',
     lab: '13-agreement',

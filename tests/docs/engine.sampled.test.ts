@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { projectRoot } from '../../cli/shared/project.ts'
 import { blockUnder, codeSpansIn, commandsIn } from './support/manual.ts'
 import { createTempDir } from '../support/temp-dir.ts'
+import { releaseTest } from '../support/sample.ts'
 
 const page = 'engine/README.md'
 const protocol = blockUnder(page, 'Write a protocol', 'ts')
@@ -30,7 +31,7 @@ test('the election passes with all 200 seeds', () => {
   expect(output).not.toContain('Warning: At')
 })
 
-test('its bug fails as many seeds as the README says, and draws three', () => {
+releaseTest('its bug fails as many seeds as the README says, and draws three', () => {
   const [, failures] = /(\d+) of the 200 seeds fail/.exec(readFileSync(join(projectRoot, page), 'utf8'))!
   const output = runVitest(runAll!, buggyProtocol)
   expect(output.match(/^Seed \d+:/gm)).toHaveLength(3)
@@ -38,7 +39,7 @@ test('its bug fails as many seeds as the README says, and draws three', () => {
   expect(output).toContain(`Tests  ${failures} failed |`)
 })
 
-test("rerunning one seed prints the README's error, and points at the test's invariant", () => {
+releaseTest("rerunning one seed prints the README's error, and points at the test's invariant", () => {
   const output = runVitest(runOneSeed!, buggyProtocol)
   expect(output).toContain('Tests  1 failed | 199 skipped (200)')
   expect(output).toContain(`${blockUnder(page, 'Test a protocol', 'text')}\n ❯ election.test.ts:10:11`)

@@ -13,7 +13,7 @@ test("a run ends with its first failing task, after one line for each of the oth
   await expect(masked).toMatchFileSnapshot('snapshots/first-run.txt')
 })
 
-test('a finished core says so below the first stretch task, and so does a finished lab', async () => {
+releaseTest('a finished core says so below the first stretch task, and so does a finished lab', async () => {
   const workspace = new StudentWorkspace('00-hello', '06a-multiaddr')
   const lab = findManifest('06a-multiaddr')
   const core = answerVersions(lab)[lab.tasks.findLastIndex(({ tier }) => tier === 'core')]!.get('multiaddr.ts')!.text
@@ -26,21 +26,25 @@ test('a finished core says so below the first stretch task, and so does a finish
   ])
 })
 
-test('a test that fails after its task has passed is explained like any other, and named again at the end', async () => {
-  const workspace = new StudentWorkspace('00-hello')
-  workspace.write({
-    [helloFile]: hello("if (message.type === 'hello') this.host.send(from, { type: 'welcome' })"),
-    'labs/00-hello/hello.test.ts': `import { openLab } from 'peerlab/vitest'
+releaseTest(
+  'a test that fails after its task has passed is explained like any other, and named again at the end',
+  async () => {
+    const workspace = new StudentWorkspace('00-hello')
+    workspace.write({
+      [helloFile]: hello("if (message.type === 'hello') this.host.send(from, { type: 'welcome' })"),
+      'labs/00-hello/hello.test.ts': `import { openLab } from 'peerlab/vitest'
 import { test } from 'vitest'
+import { releaseTest } from '../../support/sample.ts'
 const lab = openLab(import.meta.url)
 test('own', async () => { await lab.check(lab.tasks[0]); throw new Error('my own check') })`,
-  })
-  const output = await workspace.output('run')
-  expect(output).toContain('Error: my own check')
-  expect(output).toContain('Your own test fails (see above): own\n')
-})
+    })
+    const output = await workspace.output('run')
+    expect(output).toContain('Error: my own check')
+    expect(output).toContain('Your own test fails (see above): own\n')
+  },
+)
 
-test("a run of several labs ends with a started lab's failure, and gives a starter one line", async () => {
+releaseTest("a run of several labs ends with a started lab's failure, and gives a starter one line", async () => {
   const workspace = new StudentWorkspace('00-hello', '06a-multiaddr')
   const [firstAnswer] = answerVersions(findManifest('06a-multiaddr'))
   workspace.write({ 'labs/06a-multiaddr/multiaddr.ts': firstAnswer!.get('multiaddr.ts')!.text })

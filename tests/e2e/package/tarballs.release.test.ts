@@ -14,7 +14,6 @@ import { listDemoRuns } from '../../../recording/demo-runs.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { findDeadLinks } from './dead-links.ts'
 import { startNode } from '../../cli/support/node-process.ts'
-import { releaseTest, sample } from '../../support/sample.ts'
 import {
   env,
   isPackable,
@@ -32,7 +31,7 @@ const it = test.runIf(isPackable)
 
 const { emptyFolder } = scratchSpace()
 
-describe.each(sample(tarballNames, (name) => name === 'peerlab'))('%s', (name) => {
+describe.each(tarballNames)('%s', (name) => {
   let dir: string
 
   beforeAll(() => {
@@ -102,11 +101,11 @@ describe('Peerlab installed from its tarball', () => {
     expect(peerlab(folder, 'run', 'gossip', '--seed', '1', '--lab', '03-gossip')).toContain('Fingerprint')
   })
 
-  releaseTest('type-checks the workspace', () => {
+  it('type-checks the workspace', () => {
     run(folder, process.execPath, typescript, '--skipDefaultLibCheck')
   })
 
-  releaseTest("serves the decks, the student's lab code, and the practice site", async () => {
+  it("serves the decks, the student's lab code, and the practice site", async () => {
     const port = await unusedPort()
     const server = spawn(process.execPath, [launcherIn(folder), 'start', '--no-open', '--port', String(port)], {
       cwd: folder,
