@@ -9,7 +9,7 @@ import { gradeCommand } from './grades/class-settings.ts'
 import { uploadId } from './history/upload-ids.ts'
 import { planGrading, type GradingPlan } from './plan-grading.ts'
 import type { SubmissionGrader } from './submission-grader.ts'
-import { codeKey } from './submissions/lab-submission.ts'
+import { codeKey, workKey, type LabSubmission } from './submissions/lab-submission.ts'
 import { timeOf } from './submissions/upload.ts'
 import type { StoredTerm } from './term/assignment.ts'
 import { holdExams } from './term/hold-exams.ts'
@@ -22,7 +22,7 @@ export interface ClassReading {
 
 /** Leaves new work undecided, instead of running it to choose among its files. */
 const noGrader: SubmissionGrader = {
-  grade: () => Promise.reject(new Error('Not graded')),
+  grade: () => Promise.reject(new Error("its versions haven't been compared yet")),
   close: () => Promise.resolve(),
 }
 
@@ -40,8 +40,11 @@ export async function rereadClass(context: Context, locked: LockedClass<unknown>
   try {
     const plan = await planLastRun(stored, locked)
     if (plan.error !== undefined) throw plan.error
-    const isGraded = plan.labSubmissions.every(({ digest }) => state.result(digest) !== undefined)
-    if (!isGraded || !isDeepStrictEqual(listUploads(plan.term), listUploads(stored)))
+    // Work that the last run left without a result isn't new. Its grade stays empty, and a question says so.
+    const known = new Set(stored.labSubmissions.map(identifyWork))
+    const isNew = (work: LabSubmission): boolean =>
+      !known.has(identifyWork(work)) && state.result(work.digest) === undefined
+    if (plan.labSubmissions.some(isNew) || !isDeepStrictEqual(listUploads(plan.term), listUploads(stored)))
       return keepStored("Your files have work or submission times that Peerlab hasn't graded.")
     return { term: await holdExams(context, { ...plan, key: undefined }, locked) }
   } catch (error) {
@@ -59,6 +62,11 @@ function planLastRun({ settings }: StoredTerm, { folder, classFile }: LockedClas
   if (Object.values(inputs).includes('')) throw new UsageError("The results don't say how they were read.", '')
   const request = { ...inputs, out: folder, anyway, asOf: new Date(asOf).toISOString() }
   return planGrading(request, readAt, { grader: gradedWith.grader, createGrader: () => noGrader })
+}
+
+/** Undecided work has no digest, so its candidates identify it. */
+function identifyWork(work: LabSubmission): string {
+  return work.digest ?? JSON.stringify([workKey(work), codeKey(work), work.alternatives, work.undecided !== undefined])
 }
 
 function listUploads({ uploads }: StoredTerm): string[] {

@@ -1,7 +1,9 @@
 /** Every command that changes a class makes its imports from today's files, or makes none. */
 import { globSync, rmSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
+import { gradeClass } from '../../../cli/class/grade-class.ts'
 import { mergeClasses } from '../../../cli/class/merge-classes.ts'
+import { planGrading } from '../../../cli/class/plan-grading.ts'
 import { regradeClass } from '../../../cli/class/regrade-class.ts'
 import { restore } from '../../../cli/class/restore.ts'
 import { SandboxedGrader } from '../../../cli/class/submission-grader.ts'
@@ -105,4 +107,47 @@ it("runs no student's code to choose among their new files", async () => {
   await term.set('bob', '40')
   expect([grade.mock.calls, importsOf(term)]).toEqual([[], []])
   grade.mockRestore()
+})
+
+/** Grades with a grader that calls `beforeBob` whenever it gets his work. */
+function gradeWith(term: PlatformTerm, beforeBob: () => void, grader?: string) {
+  const createGrader = () => keywordGrader((submission) => (submission === 'bob' ? beforeBob() : undefined))
+  return term.run(async (context) => {
+    const request = { submissions: term.path('class.yaml'), jobs: '1' }
+    return gradeClass(context, await planGrading(request, term.now, { createGrader, grader }), createGrader)
+  })
+}
+
+function failToCompile(): never {
+  throw new Error('no compiler')
+}
+
+const secondVersion = { 'work/bob/second.ts': gossipWith('deliver', 'spread', 'once') }
+
+describe.each([
+  ["couldn't grade", {}, failToCompile],
+  ["couldn't choose among the versions of", secondVersion, failToCompile],
+  ['was interrupted before it graded', {}, () => void process.emit('SIGINT', 'SIGINT')],
+])("if the last run %s Bob's work", (_, files, beforeBob) => {
+  async function gradedTerm(): Promise<PlatformTerm> {
+    const term = new PlatformTerm('canvas')
+    term.write(files)
+    await gradeWith(term, beforeBob)
+    return term
+  }
+
+  it('the imports leave out his grade until it is set manually', async () => {
+    const term = await gradedTerm()
+    expect((await term.set('ann', '30')).output).toContain("This work hasn't been graded.")
+    expect(term.readImport('week/gradebook-canvas.csv')).toMatchObject([{ student: 'ann', grade: 30 }])
+    term.upload(await term.set('bob', '40'))
+    expect(term.uploaded.week).toEqual({ ann: 30, bob: 40 })
+  })
+
+  it.each(['gossip.ts', 'second.ts'])('a new %s from him still leaves no import', async (name) => {
+    const term = await gradedTerm()
+    term.write({ [`work/bob/${name}`]: gossipWith('ttl') })
+    await term.set('ann', '30')
+    expect(importsOf(term)).toEqual([])
+  })
 })
