@@ -2,10 +2,12 @@ import { passedTasks } from '../grading/report.ts'
 import type { PublicTests } from '../grading/submission/choose-work.ts'
 import { exitCodeOf, StopSignals } from '../shared/batch/stop-signals.ts'
 import { runAll, type GradeAllOptions } from './grade-all.ts'
-import { graderDigest, gradingDigest, type SubmissionGrader } from './submission-grader.ts'
+import { gradingDigest, type SubmissionGrader } from './submission-grader.ts'
 import type { LabSubmission } from './submissions/lab-submission.ts'
 
 export interface CompareOptions extends Pick<GradeAllOptions, 'createGrader' | 'jobs'> {
+  /** The digest of the grader whose results count. */
+  readonly grader: string
   /** The stored work, whose test results we reuse. */
   readonly earlier: readonly LabSubmission[]
   /** Called before the first test runs, with the number of lab submissions to decide. */
@@ -21,7 +23,7 @@ export interface CompareOptions extends Pick<GradeAllOptions, 'createGrader' | '
 export async function compareCandidates(
   labSubmissions: readonly LabSubmission[],
   readAgain: (labSubmission: LabSubmission, publicTests: PublicTests) => Promise<LabSubmission>,
-  { earlier, onStart, ...options }: CompareOptions,
+  { grader: graderDigest, earlier, onStart, ...options }: CompareOptions,
 ): Promise<ReadonlyMap<LabSubmission, LabSubmission>> {
   const pending = labSubmissions.filter(({ undecided, challenge }) => (undecided ?? challenge?.undecided) !== undefined)
   const known = new Map(earlier.flatMap(({ publicResults = [] }) => publicResults))
@@ -30,7 +32,7 @@ export async function compareCandidates(
     const results = new Map<string, readonly string[]>()
     const decided = await readAgain(work, async (manifest, files) => {
       const labSubmission = { submission: work.submission, lab: manifest.id, files }
-      const digest = gradingDigest(labSubmission, manifest, { grader: graderDigest(), key: null })
+      const digest = gradingDigest(labSubmission, manifest, { grader: graderDigest, key: null })
       if (!known.has(digest)) {
         if (testRuns++ === 0) onStart?.(pending.length)
         known.set(digest, passedTasks(await grader.grade({ manifest, labSubmission, signal })))

@@ -58,10 +58,8 @@ interface RunOptions {
   readonly shard: Shard
 }
 
-interface PlanOptions extends Partial<CompareOptions> {
-  /** The digest of the grader whose results count. Default: this one's. */
-  readonly grader?: string
-}
+/** By default, this grader's results count. */
+type PlanOptions = Partial<CompareOptions>
 
 /**
  * Reads and validates all input, so that we fail before grading or writing anything. If a submission has several
@@ -81,7 +79,9 @@ export async function planGrading(
   if (earlier === undefined && out !== '') rejectLostDatabase(resolve(out, stateFile))
   if (file !== undefined && request.out === undefined) checkMovedResults(file)
   const revisions = { ...revisionsOf(earlier?.settings), ...file?.revisions, ...parseRevision(request.revision) }
-  const compare = dryRun ? undefined : { createGrader, onStart, jobs, shard, earlier: earlier?.labSubmissions ?? [] }
+  const compare = dryRun
+    ? undefined
+    : { createGrader, grader, onStart, jobs, shard, earlier: earlier?.labSubmissions ?? [] }
   const run = { out, earlier, revisions, compare, anyway: request.anyway === true }
   const declaration = await (file === undefined ? declareFromFlags(request, run) : declareFromFile(file, run))
 

@@ -151,3 +151,15 @@ describe.each([
     expect(importsOf(term)).toEqual([])
   })
 })
+
+it.each(['set', 'regrade'])("class %s keeps an earlier grader's choice of version until the next run", async (name) => {
+  const term = new PlatformTerm('canvas')
+  term.write(secondVersion)
+  await gradeWith(term, () => undefined, 'an earlier grader')
+  await commands[name](term)()
+  expect(importsOf(term)).toContain('week/gradebook-canvas.csv')
+  const onRun = vi.fn()
+  await gradeWith(term, onRun)
+  // The public tests run on both versions, and then the better one is graded.
+  expect(onRun).toHaveBeenCalledTimes(3)
+})
