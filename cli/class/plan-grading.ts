@@ -79,9 +79,8 @@ export async function planGrading(
   if (earlier === undefined && out !== '') rejectLostDatabase(resolve(out, stateFile))
   if (file !== undefined && request.out === undefined) checkMovedResults(file)
   const revisions = { ...revisionsOf(earlier?.settings), ...file?.revisions, ...parseRevision(request.revision) }
-  const compare = dryRun
-    ? undefined
-    : { createGrader, grader, onStart, jobs, shard, earlier: earlier?.labSubmissions ?? [] }
+  const storedWork = [...(earlier?.uploads ?? []), ...(earlier?.labSubmissions ?? [])]
+  const compare = dryRun ? undefined : { createGrader, grader, onStart, jobs, shard, earlier: storedWork }
   const run = { out, earlier, revisions, compare, anyway: request.anyway === true }
   const declaration = await (file === undefined ? declareFromFlags(request, run) : declareFromFile(file, run))
 

@@ -163,3 +163,12 @@ it.each(['set', 'regrade'])("class %s keeps an earlier grader's choice of versio
   // The public tests run on both versions, and then the better one is graded.
   expect(onRun).toHaveBeenCalledTimes(3)
 })
+
+it('keeps the imports if two downloads have the same best version beside different drafts', async () => {
+  const term = new PlatformTerm('canvas')
+  const best = gossipWith('deliver', 'spread', 'once')
+  term.write({ 'work/bob/second.ts': best, 'late/bob/second.ts': best, 'late/bob/gossip.ts': gossipWith('ttl') })
+  await term.gradeFile(term.read('../class.yaml').replace('submissions: work', 'submissions: [work, late]'))
+  await term.set('ann', '30')
+  expect(importsOf(term)).toContain('week/gradebook-canvas.csv')
+})
