@@ -65,7 +65,8 @@ export async function gradeClass(context: Context, plan: GradingPlan, createGrad
   // A shard leaves its questions to `class merge`, so that the instructor is only asked once.
   if (published === undefined) return
   const seenNotes = [...published.seenNotes, ...aboutFiles.map(({ key }) => key)]
-  if (printOutcome(context, { ...published, seenNotes }, plan.out)) process.exitCode ??= exitCodes.checksFailed
+  if (printOutcome(context, { ...published, seenNotes }, plan.out, { showsScores: true }))
+    process.exitCode ??= exitCodes.checksFailed
 }
 
 /** Shows every note and question that the stored results allow, without grading anything. */

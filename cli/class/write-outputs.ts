@@ -103,12 +103,20 @@ export function writeOutputs(state: ClassState, out: string, options: OutputOpti
 
 /**
  * Ends a command's output with the new notes, and then either the questions or what to upload. A class without a platform
- * gets its scores instead of uploads. Returns whether there are any questions.
+ * gets the paths of its results instead of uploads. Returns whether there are any questions.
+ *
+ * @param showsScores whether such a class also gets a table of its students' scores
  */
-export function printOutcome({ out, err }: Context, result: OutputResult, folder: string): boolean {
+export function printOutcome(
+  { out, err }: Context,
+  result: OutputResult,
+  folder: string,
+  { showsScores = false } = {},
+): boolean {
   printNotes(out, result.entries, result.seenNotes)
   if (!result.hasPlatform && result.whyOutdated === undefined) {
-    for (const line of ['', ...scoreTable(result), '', ...result.uploads.blocked]) out.line(line)
+    const table = showsScores ? ['', ...scoreTable(result), ''] : []
+    for (const line of [...table, ...result.uploads.blocked]) out.line(line)
     out.line(`The gradebook is ${join(folder, 'gradebook.csv')}, and the reports are in ${join(folder, 'reports')}`)
   }
   const hasQuestions = printQuestions(err, result.entries, result)

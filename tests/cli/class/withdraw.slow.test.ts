@@ -23,11 +23,6 @@ describe('class withdraw --upload', () => {
             npx peerlab class withdraw ann 03-gossip --upload 58a7ee20 --out grades
       week: 2 of 2 have a grade, with a mean of 17.5%.
       Grades that changed: Ann Ash (ann): 35 → 20
-
-        Student          03-gossip  Term grade
-        Ann Ash (ann)    20         20%
-        Bob Birch (bob)  15         15%
-
       The gradebook is grades/gradebook.csv, and the reports are in grades/reports
       Term grade: a mean of 17.5%.
       "

@@ -26,6 +26,14 @@ it('ends every run with the scores and the paths of the results when there is no
   }
 })
 
+it("doesn't show the other students' scores after a command about one student", async () => {
+  const runs = new ClassRuns()
+  await runs.grade('in', { 'ada/gossip.ts': work, 'zoe/gossip.ts': work })
+  const { output } = await runs.set('ada', '40')
+  expect(output).not.toContain('zoe')
+  expect(output).toContain('The gradebook is')
+})
+
 it('tells an earned 0 from missing work and from a withheld grade', async () => {
   const runs = new ClassRuns('id,name\nann,Ann\nbob,Bob\ncem,Cem\n')
   const result = await runs.grade('in', { 'ann/gossip.ts': gossipWith(''), 'cem/notes.pdf': 'notes' })
