@@ -2,14 +2,21 @@
 import { safeLine } from '../../../shared/safe-text.ts'
 import { ask, type Case, type Message } from '../messages/message.ts'
 import { isBlank } from './cells.ts'
+import { normalizeHeader } from './column-names.ts'
 import type { Table, TableRow } from './read-table.ts'
 import { findExportedColumns, labelColumn } from './unread-columns.ts'
 
-/** The starts of words such as "excused", "waived", and "sick", in the languages of our rosters. */
+/** The starts of words such as "excused" and "waived", in the languages of our rosters. */
 const stems =
-  'excus|exempt|waive|sick|illness|medical|mitigat|extenuat|defer|entschuldigt|befreit|krank|dispens|malad|justifié|' +
-  'justificad|giustificat|e[sx]ent|isent|esoner|enferm|vrijstel|vrijgest|ziek|sjuk|scutit|mazeret|muaf|освобожд|звільн'
-const excusal = new RegExp(`(?<!\\p{L})(?:${stems})|^(?:exc?|ill)\\.?$|免除|免考|면제`, 'iu')
+  'excus|exempt|waive|mitigat|extenuat|defer|entschuldigt|befreit|dispens|justifié|justificad|giustificat|e[sx]ent|' +
+  'isent|esoner|vrijstel|vrijgest|scutit|mazeret|muaf|освобожд|звільн'
+const excusal = new RegExp(`(?<!\\p{L})(?:${stems})|^(?:exc?|ill|sick)\\.?$|免除|免考|면제`, 'iu')
+const illness = /(?<!\p{L})(?:sick|illness|medical|krank|malad|enferm|ziek|sjuk)/iu
+/** In these columns, a word about illness names a subject, as in "Medical Informatics". */
+const studiesHeader =
+  /^(?:(?:degree|study) )?(?:program(?:me)?|major|minor|degree|department|faculty|school|studiengang|carrera|opleiding)$/
+/** These columns waive a payment, not an assignment. */
+const paymentHeader = /\b(?:fees?|tuition)\b/
 const negation = /^(?:n|0|false|nein|non)$/i
 
 export interface Excusal {
@@ -19,14 +26,25 @@ export interface Excusal {
   readonly hasColumn: boolean
 }
 
-/** @param skipped the columns that can't have one, such as those with names */
-export function excusalFinder(table: Table, skipped: readonly number[]): (row: TableRow) => Excusal | undefined {
-  const exported = findExportedColumns(table)
+/**
+ * @param skipped the columns that can't have one, such as those with names
+ * @param timed the columns that we read for times or statuses. Their headers say nothing, but a cell may have a word instead.
+ */
+export function excusalFinder(
+  table: Table,
+  skipped: readonly number[],
+  timed: readonly number[] = [],
+): (row: TableRow) => Excusal | undefined {
+  const headers = table.header.map(normalizeHeader)
+  const searched = [...headers.keys()].filter((i) => !skipped.includes(i) && !paymentHeader.test(headers[i]!))
+  const mayExcuse = (text: string, i: number): boolean =>
+    excusal.test(text) || (illness.test(text) && !studiesHeader.test(headers[i]!))
+  const unmarked = [...findExportedColumns(table), ...timed]
+  const marked = searched.filter((i) => !unmarked.includes(i) && mayExcuse(table.header[i]!, i))
   return ({ cells }) => {
-    const isMarked = (i: number): boolean =>
-      excusal.test(table.header[i]!) && !exported.includes(i) && !isBlank(cells[i]!) && !negation.test(cells[i]!)
-    const column = cells.findIndex((cell, i) => !skipped.includes(i) && (isMarked(i) || excusal.test(cell)))
-    if (column < 0) return undefined
+    const isMarked = (i: number): boolean => marked.includes(i) && !isBlank(cells[i]!) && !negation.test(cells[i]!)
+    const column = searched.find((i) => isMarked(i) || mayExcuse(cells[i]!, i))
+    if (column === undefined) return undefined
     return { detail: `"${safeLine(cells[column]!, 60)}" in ${labelColumn(table, column)}`, hasColumn: isMarked(column) }
   }
 }

@@ -149,9 +149,8 @@ class RosterParser {
     const mapped = new Set([...this.#columns.values()].flat())
     const sheet = importSheetOf(this.#table, rowsById, this.#labColumns, this.#otherGrades)
     const gradeColumns = sheet?.marks.map(({ name }) => this.#table.header.indexOf(name)) ?? []
-    const names = [...identityFields, 'name', 'first', 'last'] as const
-    const skipped = [...gradeColumns, ...names.flatMap((field) => this.#columns.get(field) ?? [])]
-    const findExcusal = excusalFinder(this.#table, skipped)
+    const timed = (['handed_in', 'due', 'status'] as const).flatMap((field) => this.#columns.get(field) ?? [])
+    const findExcusal = excusalFinder(this.#table, [...gradeColumns, ...mapped.difference(new Set(timed))], timed)
     return {
       students,
       excusals: new Map(Array.from(rowsById, ([id, row]) => [id, findExcusal(row)])),

@@ -51,6 +51,33 @@ it("asks about the class's roster, also without a class file", async () => {
   expect(questionsIn(await runs.grade('work', work))).toEqual(aboutBob('yes'))
 })
 
+describe("the class's roster", () => {
+  const talk = 'talk: { grades: own.csv, outOf: 20 }'
+  const withBoard = `${talk}\n  board: { grades: own.csv, outOf: 20 }`
+  const grade = (runs: ClassRuns, assignments = talk) => gradeWith(runs, assignments, 'id,grade\nann,20\nbob,0')
+  const classWith = (header: string, bob: string) => new ClassRuns(`id,${header}\nann,\nbob,${bob}`)
+
+  it.each([
+    ['group', 'Mitigators'],
+    ['program', 'Medical Informatics'],
+    ['Studiengang', 'Krankenpflege'],
+    ['Fee waiver', 'yes'],
+    ['Tuition', 'waived'],
+  ])('raises no question if the column %j has %j', async (header, cell) => {
+    expect(questionsIn(await grade(classWith(header, cell)))).toEqual([])
+  })
+
+  it.each([
+    ['program', 'excused'],
+    ['notes', 'medical leave'],
+    ['Waiver', 'yes'],
+    ['Feedback', 'sick'],
+    ['handed_in', 'excused'],
+  ])('raises a question if the column %j has %j', async (header, cell) => {
+    expect(questionsIn(await grade(classWith(header, cell)))).toEqual(aboutBob(cell))
+  })
+})
+
 describe("an exam's row", () => {
   async function gradeExam(row: string) {
     const runs = new ClassRuns('id\nann\nbob')
