@@ -47,7 +47,7 @@ export class ClassRosters {
     const entries = file.assignments.filter((entry) => entry.kind === 'labs')
     if (entries.every(({ rosters }) => rosters.every(({ path }) => path !== file.roster.path)))
       notes.add(file.roster, askAboutClassDates(roster, entries))
-    notes.add(file.roster, askAboutExcusals(roster, students, file.assignments.flatMap(gradesOf)))
+    notes.add(file.roster, askAboutExcusals(roster, students, file.assignments.flatMap(gradesOf), 'roster'))
     this.#hasDates = roster.students.some(
       ({ handedIn, extension = {} }) => handedIn !== undefined || 'until' in extension,
     )

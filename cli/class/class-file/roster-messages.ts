@@ -106,12 +106,19 @@ export function askAboutJoinedGroups(
   })
 }
 
-/** @param students the class's, whom the roster's rows are matched to */
-export function askAboutExcusals(roster: Roster, students: readonly Student[], grades: readonly string[]): Message[] {
-  return [...matchRows(students, roster.students)].flatMap(([student, { id }]) => {
-    const excusal = roster.excusals.get(id)
-    return excusal === undefined ? [] : askAboutExcusal(excusal, { student, grades })
-  })
+/**
+ * @param students the class's, whom the roster's rows are matched to
+ * @param classRoster see {@link askAboutExcusal}
+ */
+export function askAboutExcusals(
+  roster: Roster,
+  students: readonly Student[],
+  grades: readonly string[],
+  classRoster?: string,
+): Message[] {
+  return [...matchRows(students, roster.students)].flatMap(([student, { id }]) =>
+    (roster.excusals.get(id) ?? []).map((excusal) => askAboutExcusal(excusal, { student, grades }, classRoster)),
+  )
 }
 
 /** Both rosters must have the class's students, in order. */

@@ -76,7 +76,8 @@ export function readAnswers({ file, encoding }: AnswersSource): AnswersFile {
       answers: questions.flatMap(read),
       why: read('why')[0] ?? '',
       unsplitWhy: meanings.includes('why') ? findUnsplit(cells, maxWhyPoints) : undefined,
-      excusal: word === undefined ? findExcusal(row) : { detail: `"${safeLine(word, 60)}"`, hasColumn: false },
+      excusal:
+        word === undefined ? findExcusal(row)[0] : { detail: `"${safeLine(word, 60)}"`, cell: word, hasColumn: false },
     }
   })
   const used = meanings.flatMap((meaning, i) => (meaning === undefined ? [] : i))

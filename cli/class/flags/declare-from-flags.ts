@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { confirmLabNumbers } from '../../migrations/lab-numbers.ts'
 import { readKey } from '../../grading/key.ts'
 import { atRevision } from '../../grading/lab/revisions.ts'
@@ -70,7 +70,10 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
   const unread = describeColumns(
     roster ? [{ unread: roster.unreadColumns, advice: adviseOnUnreadColumns(roster, asFlag) }] : [],
   )
-  const excusals = roster ? askAboutExcusals(roster, roster.students, routing.current.labs) : []
+  // Each week may have a roster of its own, in which the same cell would be another excusal.
+  const excusals = roster
+    ? askAboutExcusals(roster, roster.students, routing.current.labs, basename(request.roster!))
+    : []
   return {
     earlier: renamed,
     settings: {

@@ -31,7 +31,7 @@ export interface ClassHistory {
 export interface StoredAnswer {
   /** The ID that the question had. */
   readonly id: string
-  /** A lab or another grade. Empty if the question isn't about a student. */
+  /** A lab or another grade. Empty if the question isn't about a student, or if the answer holds for all their grades. */
   readonly grade: string
   /** The digest of the question's facts. */
   readonly facts: string

@@ -15,7 +15,9 @@ export function withoutSettled(messages: readonly Message[], term: StoredTerm, r
   const histories = new Map(term.history.students)
   const isAnswered = ({ student, question }: Message, grade: string): boolean => {
     const { answers = [] } = (student === undefined ? term.history : histories.get(student.id)) ?? {}
-    return answers.some((each) => each.grade === grade && each.facts === question!.facts)
+    return answers.some(
+      (each) => each.facts === question!.lastingFacts || (each.grade === grade && each.facts === question!.facts),
+    )
   }
   const partsById = new Map(rows.map(({ student, parts }) => [student.id, parts]))
   const isExcused = (id: string, grade: string): boolean =>
@@ -49,8 +51,9 @@ export function withAnswers(history: ClassHistory, messages: readonly Message[],
   const students = new Map(history.students)
   const shared = [...(history.answers ?? [])]
   for (const message of messages) {
-    const { grades, facts } = message.question!
-    const added = (message.student === undefined ? [''] : grades).map((grade): StoredAnswer => ({ id, grade, facts }))
+    const { grades, lastingFacts, facts } = message.question!
+    const named = message.student === undefined || lastingFacts !== undefined ? [''] : grades
+    const added = named.map((grade): StoredAnswer => ({ id, grade, facts: lastingFacts ?? facts }))
     if (message.student === undefined) {
       shared.push(...added)
     } else {

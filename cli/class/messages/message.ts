@@ -42,6 +42,8 @@ export interface Question extends Omit<Topic, 'text'> {
   readonly grades: readonly string[]
   /** A digest. An answer only holds for these facts. */
   readonly facts: string
+  /** A digest. If it's set, `keep` holds for all of the student's grades, even later ones, as long as it stays the same. */
+  readonly lastingFacts?: string
 }
 
 export interface Case extends Omit<Message, 'text' | 'question'> {
@@ -49,6 +51,7 @@ export interface Case extends Omit<Message, 'text' | 'question'> {
   readonly grades?: readonly string[]
   /** Anything that JSON can hold. */
   readonly facts: unknown
+  readonly lastingFacts?: unknown
 }
 
 export function note(text: string, about: Omit<Message, 'text' | 'question'> = {}): Message {
@@ -56,8 +59,9 @@ export function note(text: string, about: Omit<Message, 'text' | 'question'> = {
   return { ...about, text, student: student && { id: student.id, name: student.name } }
 }
 
-export function ask({ text, ...topic }: Topic, { grades = [], facts, ...about }: Case): Message {
-  return { ...note(text, about), question: { ...topic, grades, facts: digest([topic.kind, facts]) } }
+export function ask({ text, ...topic }: Topic, { grades = [], facts, lastingFacts, ...about }: Case): Message {
+  const lasting = lastingFacts !== undefined && { lastingFacts: digest([topic.kind, lastingFacts]) }
+  return { ...note(text, about), question: { ...topic, grades, facts: digest([topic.kind, facts]), ...lasting } }
 }
 
 /** Turns a question that the instructor has skipped with `anyway` into a note. */

@@ -22,6 +22,8 @@ const negation = /^(?:n|0|false|nein|non)$/i
 export interface Excusal {
   /** Quotes the cell, and names its column. */
   readonly detail: string
+  /** The whole cell, which `detail` may shorten. */
+  readonly cell: string
   /** Whether the whole column is for excusals, so that it's no passing remark. */
   readonly hasColumn: boolean
 }
@@ -34,7 +36,7 @@ export function excusalFinder(
   table: Table,
   skipped: readonly number[],
   timed: readonly number[] = [],
-): (row: TableRow) => Excusal | undefined {
+): (row: TableRow) => Excusal[] {
   const headers = table.header.map(normalizeHeader)
   const searched = [...headers.keys()].filter((i) => !skipped.includes(i) && !paymentHeader.test(headers[i]!))
   const mayExcuse = (text: string, i: number): boolean =>
@@ -43,19 +45,29 @@ export function excusalFinder(
   const marked = searched.filter((i) => !unmarked.includes(i) && mayExcuse(table.header[i]!, i))
   return ({ cells }) => {
     const isMarked = (i: number): boolean => marked.includes(i) && !isBlank(cells[i]!) && !negation.test(cells[i]!)
-    const column = searched.find((i) => isMarked(i) || mayExcuse(cells[i]!, i))
-    if (column === undefined) return undefined
-    return { detail: `"${safeLine(cells[column]!, 60)}" in ${labelColumn(table, column)}`, hasColumn: isMarked(column) }
+    return searched
+      .filter((i) => isMarked(i) || mayExcuse(cells[i]!, i))
+      .map((i) => ({
+        detail: `"${safeLine(cells[i]!, 60)}" in ${labelColumn(table, i)}`,
+        cell: cells[i]!,
+        hasColumn: isMarked(i),
+      }))
   }
 }
 
-export function askAboutExcusal({ detail, hasColumn }: Excusal, about: Pick<Case, 'student' | 'grades'>): Message {
+/** @param classRoster identifies the roster if it's the whole class's. One answer then covers later assignments too. */
+export function askAboutExcusal(
+  { detail, cell, hasColumn }: Excusal,
+  about: Pick<Case, 'student' | 'grades'>,
+  classRoster?: string,
+): Message {
+  const lastingFacts = classRoster === undefined ? undefined : [classRoster, detail, cell]
   const topic = {
     kind: 'excusal',
     text: "These students may be excused, but Peerlab doesn't read that here.",
     fix: 'If so, list them under "excused" in the class file, and grade again.',
-    keep: 'To count their grades as they are',
+    keep: `To count their grades as they are${lastingFacts ? ', in later assignments too' : ''}`,
     unless: hasColumn ? 'full points' : 'any points',
   } as const
-  return ask(topic, { ...about, facts: detail, details: [detail] })
+  return ask(topic, { ...about, facts: detail, lastingFacts, details: [detail] })
 }

@@ -39,7 +39,7 @@ export interface Roster {
   /** Names the filled columns that are neither a field's nor a platform's. They can only supply aliases. */
   readonly unreadColumns: readonly string[]
   /** By student ID. */
-  readonly excusals: ReadonlyMap<string, Excusal | undefined>
+  readonly excusals: ReadonlyMap<string, readonly Excusal[]>
   /** The grade columns that the options name. */
   readonly gradeColumns: ChosenColumns
   /** The students whose deadline is a date that the instructor entered. */

@@ -1,7 +1,9 @@
 /** Ann has done everything. Bob has done nothing, and a cell may say why. */
 import { describe, expect, it } from 'vitest'
+import { ClassState, stateFile } from '../../../../cli/class/history/state.ts'
+import { digest } from '../../../../cli/class/messages/message.ts'
 import { studentOf } from '../../support/class-data.ts'
-import { ClassRuns, type RunResult } from '../../support/class-runs.ts'
+import { ClassRuns, questionIds, type RunResult } from '../../support/class-runs.ts'
 import { writeFiles } from '../../support/class.ts'
 import { freezeSheets, sheetOf } from '../../support/exam-sheets.ts'
 import { gossipWith } from '../../support/graded-class.ts'
@@ -51,6 +53,17 @@ it("asks about the class's roster, also without a class file", async () => {
   expect(questionsIn(await runs.grade('work', work))).toEqual(aboutBob('yes'))
 })
 
+it('applies "keep" to later labs without a class file, but only for a roster with the same name', async () => {
+  const text = 'id,notes\nann,\nbob,sick'
+  const runs = new ClassRuns(text)
+  await answer(runs, await runs.grade('work', work), 'keep')
+  const later = { 'ann/discovery.ts': 'export class Discovery {}' }
+  expect(questionsIn(await runs.grade('later', later, { labs: '02-discovery' }))).toEqual([])
+  writeFiles(runs.path(''), { 'later.csv': text })
+  const result = await runs.grade('later', {}, { labs: '02-discovery', roster: runs.path('later.csv') })
+  expect(questionsIn(result)).toEqual(aboutBob('sick'))
+})
+
 describe("the class's roster", () => {
   const talk = 'talk: { grades: own.csv, outOf: 20 }'
   const withBoard = `${talk}\n  board: { grades: own.csv, outOf: 20 }`
@@ -75,6 +88,55 @@ describe("the class's roster", () => {
     ['handed_in', 'excused'],
   ])('raises a question if the column %j has %j', async (header, cell) => {
     expect(questionsIn(await grade(classWith(header, cell)))).toEqual(aboutBob(cell))
+  })
+
+  const remark = 'was sick on the first day of the term, but has caught up with the class'
+
+  async function keptClass(): Promise<{ runs: ClassRuns; id: string }> {
+    const runs = classWith('notes,remarks', `"${remark}",`)
+    const [id] = questionIds((await grade(runs)).output)
+    await runs.answer(id)
+    return { runs, id }
+  }
+
+  it('needs only one "keep" for later assignments too, until it is taken back', async () => {
+    const { runs, id } = await keptClass()
+    await grade(runs, withBoard)
+    expect(runs.byId('board').bob).toBe('0')
+    await runs.answer(id, 'none')
+    expect(runs.byId('board').bob).toBe('')
+  })
+
+  it.each([
+    ['the end of the cell changes', `"${remark}. Excused from the board",`],
+    ['another cell may excuse the student', `"${remark}",excused`],
+  ])('raises a new question after "keep" if %s', async (_, cells) => {
+    const { runs } = await keptClass()
+    runs.setRoster(`id,notes,remarks\nann,,\nbob,${cells}`)
+    await grade(runs, withBoard)
+    expect(runs.byId('board').bob).toBe('')
+  })
+
+  it('doesn\'t apply its "keep" to the same cell in an assignment\'s roster', async () => {
+    const runs = classWith('notes', 'sick')
+    await answer(runs, await grade(runs), 'keep')
+    writeFiles(runs.path(''), { 'week.csv': 'id,notes\nbob,sick' })
+    await grade(runs, `${talk}\n  week: { labs: [03-gossip], due: 2026-11-02, submissions: work, roster: week.csv }`)
+    expect([runs.byId('talk').bob, runs.byId('week').bob]).toEqual(['0', ''])
+  })
+
+  it('applies a stored answer that names a grade to only that grade', async () => {
+    const runs = classWith('notes', 'sick')
+    await grade(runs)
+    {
+      using state = ClassState.open(runs.path(`grades/${stateFile}`))
+      const term = state.read()
+      const answers = [{ id: 'old', grade: 'talk', facts: digest(['excusal', '"sick" in "notes"']) }]
+      const students = term.history.students.map(([id, history]) => [id, { ...history, answers }] as const)
+      state.store({ ...term, history: { ...term.history, students } })
+    }
+    await grade(runs, withBoard)
+    expect([runs.byId('talk').bob, runs.byId('board').bob]).toEqual(['0', ''])
   })
 })
 
