@@ -47,6 +47,9 @@ type Meaning = 'identifier' | 'name-part' | 'sheet' | 'why' | 'time' | number
 
 const questionHeader = /^(?:(?:q|a|question|answers?|to|response|frage|aufgabe|pregunta|domanda|vraag) ?)*(\d+)\b/
 
+/** People give tenths, quarters, or thirds of a point for an oral answer, but not 2,14. */
+const unlikelyPoints = /,(?!3+$|6+7?$)\d+[1-46-9]$/
+
 const formatHint = 'Start the file with the header "id,q1,q2,q3,q4,q5,q6", as in answers-template.csv.'
 
 /** Reads a typed CSV file or a form's export. Throws if the file is unreadable, or a column is missing or ambiguous. */
@@ -69,13 +72,14 @@ export function readAnswers({ file, encoding }: AnswersSource): AnswersFile {
     const { line, cells } = row
     const read = (meaning: Meaning): string[] => cells.filter((_, i) => meanings[i] === meaning).map(cleanCell)
     const word = [...questions, 'why' as const].flatMap(read).find(isWord)
+    const unsplit = meanings.includes('why') ? findUnsplit(cells, maxWhyPoints) : undefined
     return {
       place: `${file}, line ${line}`,
       identifiers: [...read('identifier'), read('name-part').join(' ').trim()].filter((cell) => cell !== ''),
       sheet: read('sheet')[0] ?? '',
       answers: questions.flatMap(read),
       why: read('why')[0] ?? '',
-      unsplitWhy: meanings.includes('why') ? findUnsplit(cells, maxWhyPoints) : undefined,
+      unsplitWhy: table.isRagged || !unlikelyPoints.test(unsplit ?? '') ? unsplit : undefined,
       excusal:
         word === undefined ? findExcusal(row)[0] : { detail: `"${safeLine(word, 60)}"`, cell: word, hasColumn: false },
     }

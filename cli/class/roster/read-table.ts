@@ -14,6 +14,8 @@ export interface Table {
   readonly header: readonly string[]
   readonly rows: readonly TableRow[]
   readonly delimiter?: string
+  /** Set if a row had more or fewer cells than the header. */
+  readonly isRagged?: true
 }
 
 const delimiters = [',', ';', '\t', '|']
@@ -57,7 +59,8 @@ export function readTable(
   const header = best.rows[best.at]!.cells
   const rows = best.rows.slice(best.at + 1).filter(({ cells }) => !cells.every((cell) => cell === ''))
   const fitted = rows.map(({ line, cells }) => fitToHeader({ line: line + skipped, cells }, header, label))
-  return { header, delimiter: best.delimiter, rows: fitted }
+  const isRagged = rows.some(({ cells }) => cells.length !== header.length)
+  return { header, delimiter: best.delimiter, rows: fitted, ...(isRagged && { isRagged }) }
 }
 
 function parseRows(text: string, delimiter: string): readonly TableRow[] | CsvError {

@@ -168,4 +168,14 @@ describe("an exam's row", () => {
       '',
     ])
   })
+
+  it.each([
+    ['2,14', 0],
+    ['2,14,', 1],
+    ['2,25', 1],
+    ['2,67', 1],
+  ])('that ends in %j raises %i questions about a decimal comma', async (end, count) => {
+    const [questions] = await gradeExam(`A,A,A,A,A,A,${end}`)
+    expect(questions).toHaveLength(count)
+  })
 })
