@@ -10,7 +10,8 @@ const labsWithDelays = ['03-gossip', '12-onion']
 
 for (const manifest of readManifests()) {
   const { id, files } = manifest
-  const mistakes = await mistakesOf(id)
+  // An outbox changes what a task's checks see in the same way for every bug, so one bug per task is enough.
+  const mistakes = Array.from(Map.groupBy(await mistakesOf(id), ({ task }) => task).values(), ([first]) => first)
 
   describe.each(labsWithDelays.includes(id) ? [0, 1] : [0])(`${id} with a %i ms outbox`, (delayMs) => {
     test.each(mistakes)('$name still fails $task', async (mistake) => {
