@@ -1,5 +1,14 @@
 /** Import this in `vi.hoisted()`, because Vitest only applies mocks to the imports of a file that it rewrites. */
+import fs from 'node:fs'
+import { DatabaseSync } from 'node:sqlite'
 import { vi } from 'vitest'
+
+// No term has a power failure, and waiting for the disk would take a fifth of the time.
+const { exec } = DatabaseSync.prototype
+DatabaseSync.prototype.exec = function (sql) {
+  exec.call(this, sql.replace('synchronous = FULL', 'synchronous = OFF'))
+}
+fs.fsyncSync = () => undefined
 
 vi.doMock('../../../cli/class/outputs/render-pages.ts', () => ({ renderSummaryAndExams: () => new Map() }))
 
