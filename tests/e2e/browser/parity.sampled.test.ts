@@ -19,12 +19,13 @@ import { submissionOf, submissionsOf, type Submission } from './parity/submissio
 const runsWebKit = isRelease && hasWebKit
 
 const own = sample(ownCases, (_, i) => i % 4 === 0).map(
-  ({ name, lab: id = '00-hello', top = '', perNode = '', helpers, ...expected }) => {
+  ({ name, lab: id = '00-hello', top = '', perNode = '', helpers, ...expected }, index) => {
     const lab = findManifest(id)
     const main = `${solutionText(id, lab.files[0]).replace('this.#host = host', `$&; ${perNode}`)};\n${top}`
-    // One task shows how the code is treated, but WebKit can only run them all.
-    const tasks = runsWebKit ? undefined : [lab.tasks[0].id]
-    return { ...submissionOf(lab, name, { [lab.files[0]]: main, ...helpers }, tasks), ...expected }
+    // One task shows how the code is treated, but WebKit can only run them all, so it gets one case from a longer lab.
+    const isInWebKit = runsWebKit && (id === '00-hello' || index === 0)
+    const tasks = isInWebKit ? undefined : [lab.tasks[0].id]
+    return { ...submissionOf(lab, name, { [lab.files[0]]: main, ...helpers }, tasks), ...expected, isInWebKit }
   },
 )
 
@@ -90,7 +91,7 @@ describe('Chromium agrees with the sandbox', () => {
 describe.runIf(runsWebKit)('WebKit agrees with the sandbox', () => {
   const webkit = useWebKit()
 
-  test.each(own)('$lab.id: $name', async (submission) => {
+  test.each(own.filter(({ isInWebKit }) => isInWebKit))('$lab.id: $name', async (submission) => {
     expect(await webkit.passedTasks(submission)).toEqual(passedTasks(await grade(submission)))
   })
 })

@@ -13,10 +13,25 @@ import { submissionsOf, type Submission } from './submissions.ts'
 /** These send more data than a task allows before its checks can judge them. */
 const overLimit = ['01-download/asks-for-all-at-once']
 
+/**
+ * Every lab's solution passes in the sandbox and in Chromium. These are also graded elsewhere, and between them they use
+ * timers, bytes, cryptography, an incident, the student's own runs, and a challenge.
+ */
+const representatives = [
+  '00-hello',
+  '03-gossip',
+  '04-partitions-challenge',
+  '06c-wire',
+  '11-records',
+  '15-design',
+  '16a-late-blocks',
+]
+
 /** Tests one share of the labs, so that several files can split the work. */
 export async function testLabs(share: number, shares: number): Promise<void> {
   const all = await Promise.all(readManifests().map(submissionsOf))
   const labs = all.toSorted((a, b) => b.mistakes.length - a.mistakes.length).filter((_, i) => i % shares === share - 1)
+  const few = labs.filter(({ lab }) => representatives.includes(lab.id))
   const grader = new Grader({ concurrency: 1 })
   const grade = memoize((submission: Submission) => gradeInSandbox(grader, submission))
   afterAll(() => grader.close())
@@ -58,8 +73,9 @@ export async function testLabs(share: number, shares: number): Promise<void> {
     }
 
     // Both sides run the same checks, so a sample is enough, except where the way that they run the code matters.
-    describe.each(labs)('$lab.id', ({ solution, designs, mistakes }) => {
-      test.each([solution, ...designs.slice(0, 1)])('on $name', expectAgreement)
+    describe.each(labs)('$lab.id', ({ lab, solution, designs, mistakes }) => {
+      const sampledDesigns = representatives.includes(lab.id) ? designs.slice(0, 1) : []
+      test.each([solution, ...sampledDesigns])('on $name', expectAgreement)
 
       test.each([...Map.groupBy(mistakes, ({ mistake }) => mistake.task)])(
         'on the first known-wrong solution of %s, and on those that crash or reach a limit',
@@ -77,7 +93,7 @@ export async function testLabs(share: number, shares: number): Promise<void> {
   describe.runIf(hasWebKit)('WebKit', () => {
     const webkit = useWebKit()
 
-    test.each(labs)('$lab.id: the solution passes every task', async ({ solution }) => {
+    test.each(few)('$lab.id: the solution passes every task', async ({ solution }) => {
       expect(await webkit.passedTasks(solution)).toEqual(solution.tasks)
     })
   })
@@ -87,7 +103,7 @@ export async function testLabs(share: number, shares: number): Promise<void> {
       expect(await new StudentWorkspace(id).runTasks(id)).toEqual(taskResults(id, passedTasks(await grade(starter))))
     })
 
-    test('the solution passes every task', async () => {
+    test.runIf(representatives.includes(id))('the solution passes every task', async () => {
       const workspace = new StudentWorkspace(id)
       workspace.solve(id)
       expect(await workspace.runTasks(id)).toEqual(taskResults(id, solution.tasks))
