@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { readManifests } from '../../../cli/grading/lab/manifest.ts'
 import { labVitestFile } from '../../../cli/labs/workspace/workspace-files.ts'
 import { projectRoot } from '../../../cli/shared/project.ts'
+import { releaseTest } from '../../support/sample.ts'
 import { hello, helloFile, StudentWorkspace } from './student-workspace.ts'
 
 test("a pass is recorded, and a failure has the sentence, the diagram, the console output, and the student's line", async () => {
@@ -88,7 +89,6 @@ test("a student's own test imports a TypeScript source instead of its compiled o
     'labs/00-hello/own.test.ts': `import { expect, test } from 'vitest'
 import withExtension from './rank.js'
 import withoutExtension from './rank'
-import { releaseTest } from '../../support/sample.ts'
 test('own', () => expect([withExtension, withoutExtension]).toEqual(['source', 'source']))`,
   })
   expect((await workspace.runVitest('own.test')).tests).toMatchObject([{ status: 'passed' }])

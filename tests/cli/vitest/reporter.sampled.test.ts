@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { findManifest } from '../../../cli/grading/lab/manifest.ts'
 import { answerVersions } from '../../../cli/labs/course/answer-versions.ts'
 import { maskTitles } from '../../support/mask-titles.ts'
+import { releaseTest } from '../../support/sample.ts'
 import { hello, helloFile, StudentWorkspace } from './student-workspace.ts'
 
 test("a run ends with its first failing task, after one line for each of the others and the student's own failure", async () => {
@@ -34,7 +35,6 @@ releaseTest(
       [helloFile]: hello("if (message.type === 'hello') this.host.send(from, { type: 'welcome' })"),
       'labs/00-hello/hello.test.ts': `import { openLab } from 'peerlab/vitest'
 import { test } from 'vitest'
-import { releaseTest } from '../../support/sample.ts'
 const lab = openLab(import.meta.url)
 test('own', async () => { await lab.check(lab.tasks[0]); throw new Error('my own check') })`,
     })
