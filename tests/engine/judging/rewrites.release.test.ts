@@ -10,7 +10,7 @@ const labsWithDelays = ['03-gossip', '12-onion']
 
 for (const manifest of readManifests()) {
   const { id, files } = manifest
-  // An outbox changes what a task's checks see in the same way for every bug, so one bug per task is enough.
+  // Each task's first known-wrong solution stands for the others, which are only graded without an outbox.
   const mistakes = Array.from(Map.groupBy(await mistakesOf(id), ({ task }) => task).values(), ([first]) => first)
 
   describe.each(labsWithDelays.includes(id) ? [0, 1] : [0])(`${id} with a %i ms outbox`, (delayMs) => {
