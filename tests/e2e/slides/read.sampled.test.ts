@@ -151,7 +151,8 @@ releaseTest.each([
   const before = (await origin.boundingBox())!.y
   const url = page.url()
   for (const key of keys) await page.keyboard.press(key)
-  await eventually(() => page.url()).not.toBe(url)
+  // Chromium refuses to go back while it's still switching to the new document, so this also waits for the load.
+  await page.waitForURL(({ href }) => href !== url)
   await page.goBack()
   await eventually(() => origin.evaluate((element) => element.matches(':focus'))).toBe(true)
   await eventually(async () => Math.abs((await origin.boundingBox())!.y - before)).toBeLessThan(3)
