@@ -34,6 +34,11 @@ const noOwnTempDir = {
   message: 'Use createTempDir() from tests/support/temp-dir.ts.',
 }
 
+const noGlobalTemporal = {
+  name: 'Temporal',
+  message: "Import it from 'temporal-polyfill', because Homebrew's and conda-forge's builds of Node lack it.",
+}
+
 /** ESLint's recommended rules, minus the ones that the compiler already enforces. */
 const recommended = [
   'for-direction',
@@ -187,6 +192,7 @@ export default defineConfig({
         'typescript/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
       },
     },
+    { files: [`${globFor('node')}/**`], rules: { 'no-restricted-globals': ['error', noGlobalTemporal] } },
     { files: ['**/*.vue'], rules: { eqeqeq: ['error', 'always', { null: 'ignore' }] } },
     {
       files: [`${globFor('pages')}/**`, '{labs,solutions}/**', 'cli/present/build/page-script/**'],

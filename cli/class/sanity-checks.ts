@@ -1,3 +1,4 @@
+import { Temporal } from 'temporal-polyfill'
 import { inputRequiredError, type CliError } from '../shared/failure.ts'
 import { formatCount, formatNumber } from '../shared/format.ts'
 import { fullLine, safeLine } from '../../shared/safe-text.ts'

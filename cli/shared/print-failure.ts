@@ -81,11 +81,6 @@ function fromUnexpectedError(error: unknown): CliError {
   const { message, code } = error instanceof Error ? (error as NodeJS.ErrnoException) : { message: String(error) }
   const firstLine = message.split('\n', 1)[0] ?? ''
   if (code === 'ERR_MODULE_NOT_FOUND' || code === 'MODULE_NOT_FOUND') return missingPackageError(firstLine, error)
-  // A Node that's built against the system's ICU may lack it: https://github.com/nodejs/node/issues/62676
-  if (firstLine === 'Temporal is not defined') {
-    const problem = `This command needs Temporal, which ${process.execPath} was built without.`
-    return new ExecutionError(problem, 'Install the latest Node from https://nodejs.org.', error)
-  }
   const system = explainSystemError(firstLine)
   if (system !== undefined) return new ExecutionError(system.message, system.fix, error)
   return new ExecutionError(firstLine, 'To see the stack trace, run the command again with PEERLAB_DEBUG=1.', error)

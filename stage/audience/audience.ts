@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { toLocalDate } from '../../shared/local-time.ts'
 import { Ballots } from './ballots.ts'
 import { runCountdown } from './countdown.ts'
 import { contain } from '../../shared/contain.ts'
@@ -91,7 +92,7 @@ export class Audience {
     const phone = this.#phones.of(request)
     if (phone === undefined) throw new RejectedRequestError("This browser hasn't joined the session.")
     const day: SessionSummary = {
-      date: this.#store.header.began.slice(0, 10),
+      date: toLocalDate(new Date(this.#store.header.began)),
       branding: this.#store.header.branding,
       votes: this.#ballots.summaryFor(phone),
       questions: this.#questions.wantedBy(phone),

@@ -58,11 +58,6 @@ describe('an error message', () => {
     [new UsageError('Wrong.'), 2, /^Error: Wrong\.\n$/],
     [errorWithCode('ERR_MODULE_NOT_FOUND'), 3, /^Error: The installation is incomplete: no x\nRun "npm ci".*\n$/],
     [errorWithCode('MODULE_NOT_FOUND'), 3, /^Error: The installation is incomplete/],
-    [
-      new ReferenceError('Temporal is not defined'),
-      3,
-      /^Error: This command needs Temporal.*\nInstall the latest Node/,
-    ],
     [errorWithCode('OTHER'), 3, /^Error: no x\n.*PEERLAB_DEBUG=1.*\n$/],
     ['ENOSPC: no space left on device, write', 3, /^Error: Can't write because the disk is full.*\nFree up/],
   ])('an error comes with the right exit code and suggested fix: %s', async (error, code, expected) => {

@@ -11,7 +11,7 @@ const { stdout } = spawnSync('npm audit --json --package-lock-only', {
   shell: true,
   stdio: ['ignore', 'pipe', 'inherit'],
 })
-const today = Temporal.Now.plainDateISO('UTC').toString()
+const today = new Date().toISOString().slice(0, 10)
 const { failures, notes } = reviewAdvisories(JSON.parse(stdout || '{}') as AuditReport, acceptedAdvisories, today)
 
 for (const note of notes) console.log(`Note: ${note}`)

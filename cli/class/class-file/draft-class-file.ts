@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { Temporal } from 'temporal-polyfill'
 import { stringify } from 'yaml'
 import { revisionsOf } from '../../grading/lab/revisions.ts'
 import { csvRows } from '../../shared/csv-cells.ts'

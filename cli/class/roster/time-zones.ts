@@ -1,3 +1,5 @@
+import { Temporal } from 'temporal-polyfill'
+
 const hourMs = 3_600_000
 
 /**

@@ -1,6 +1,7 @@
 /** The part of `peerlab session report` that has the participants' names and scores. */
 import { availableParallelism } from 'node:os'
 import { relative } from 'node:path'
+import { Temporal } from 'temporal-polyfill'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
 import { bestReceipt, type Receipt, type Score } from '../../../stage/protocol/submissions.ts'

@@ -1,6 +1,7 @@
 import { isolate } from '../../../shared/text-direction.ts'
 import { html, type Markup } from '../../../shared/html.ts'
 import { histogram, numberText } from '../../../shared/histogram.ts'
+import { toLocalDate } from '../../../shared/local-time.ts'
 import { pageStyle } from '../../shared/page-style.ts'
 import { formatCount } from '../../shared/format.ts'
 import { finaleSection } from './finale-section.ts'
@@ -27,11 +28,11 @@ export function sessionPage(session: SessionRecord): string {
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'" />
-        <title>${title}, ${dayOf(session.began)}</title>
+        <title>${title}, ${toLocalDate(session.began)}</title>
         <style>`
   const body = html`</style></head><body><main>
     ${logo === undefined ? null : html`<img class="logo" src="${logo}" alt="The organizer's logo" />`}
-    <h1>${isolate(title)}, ${dayOf(session.began)}</h1>
+    <h1>${isolate(title)}, ${toLocalDate(session.began)}</h1>
     ${name === undefined ? null : html`<p>${isolate(name)}</p>`}
     <p class="soft">${timeOf(session.began)} to ${timeOf(session.ended)}</p>
     ${session.notes.map((note) => html`<p>${note}</p>`)}
@@ -166,6 +167,4 @@ function labSection({ labs }: SessionRecord): Markup {
     </div>`
 }
 
-const dayOf = (date: Date): string =>
-  new Temporal.PlainDate(date.getFullYear(), date.getMonth() + 1, date.getDate()).toString()
 const timeOf = (date: Date): string => date.toTimeString().slice(0, 5)
