@@ -6,7 +6,7 @@ import { exitCodeOf, type StopReason } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
 import { ExecutionError, exitCodes, UsageError, inputRequiredError } from '../shared/failure.ts'
 import { formatCount, formatNumber } from '../shared/format.ts'
-import type { LabReport } from '../grading/report.ts'
+import { isFinal, type LabReport } from '../grading/report.ts'
 import { createSeedLookup } from './assigned-seeds.ts'
 import { lockResults, type LockedClass } from './edit-class.ts'
 import { listWork } from './history/history-notes.ts'
@@ -35,13 +35,16 @@ interface GradingOutcome {
   readonly failures: readonly string[]
 }
 
-/** Implements `peerlab class grade`. Tests pass `createGrader` to substitute a fake grader. */
-export async function gradeClass(context: Context, plan: GradingPlan, createGrader = sandboxed): Promise<void> {
+/** Implements `peerlab class grade`. Resolves to whether it wrote the class's results. */
+export async function gradeClass(context: Context, plan: GradingPlan, createGrader = sandboxed): Promise<boolean> {
   const { term, earlier } = plan
   const { settings } = term
   const names = new Set(settings.submissions.filter((_, i) => isInShard(plan.shard, i)))
   checkShard(plan)
-  if (plan.dryRun) return printDryRun(context, plan)
+  if (plan.dryRun) {
+    printDryRun(context, plan)
+    return false
+  }
   // These come first, because grading can take a while, and they may explain an error.
   const aboutFiles = describeMessages(settings.messages ?? [], plan.out)
   printNotes(context.err, aboutFiles, earlier?.history.seenNotes)
@@ -63,10 +66,11 @@ export async function gradeClass(context: Context, plan: GradingPlan, createGrad
   report(context, ownPlan, outcome, stop.reason)
   if (plan.oralExams && stop.reason === undefined) await prepareClassExams(context, plan, locked, published)
   // A shard leaves its questions to `class merge`, so that the instructor is only asked once.
-  if (published === undefined) return
+  if (published === undefined) return false
   const seenNotes = [...published.seenNotes, ...aboutFiles.map(({ key }) => key)]
   if (printOutcome(context, { ...published, seenNotes }, plan.out, { showsScores: true }))
     process.exitCode ??= exitCodes.checksFailed
+  return true
 }
 
 /** Shows every note and question that the stored results allow, without grading anything. */
@@ -113,18 +117,18 @@ async function gradePending(
   createGrader: CreateGrader,
 ): Promise<GradingOutcome> {
   const seedsOf = createSeedLookup(term)
-  const ungraded = labSubmissions.filter(({ digest }) => state.result(digest) === undefined)
+  const ungraded = labSubmissions.filter(({ digest }) => !isFinal(state.result(digest)))
   // Students with the same code share one result.
   const pending = [...Map.groupBy(ungraded, (work) => work.digest ?? work).values()].map((copies) => {
     const labSubmission = copies[0]!
     const manifest = manifests.find(({ id }) => id === labSubmission.lab)!
     return { manifest, labSubmission, assignedSeeds: seedsOf(manifest, labSubmission), copies }
   })
-  const before = labSubmissions.length - ungraded.length
+  const before = countWork(labSubmissions) - countWork(ungraded)
   const failures: string[] = []
   let done = before
   const progress = new BatchProgress(context, 'lab submissions', () => ({
-    parts: labSubmissions.length,
+    parts: countWork(labSubmissions),
     done,
     before,
     failed: failures.length,
@@ -140,16 +144,21 @@ async function gradePending(
         failures.push(...copies.map(({ submission, lab }) => `${submission}, ${lab}: ${result.message}${fix}`))
       } else {
         state.storeResult(digest!, result)
-        done += copies.length
+        done += countWork(copies)
       }
     },
   )
   return { done, skipped: before, failures }
 }
 
+/** A submission has an entry for every lab, including those that it has no code for. */
+function countWork(labSubmissions: readonly LabSubmission[]): number {
+  return labSubmissions.filter(({ missing, challenge }) => missing === undefined || challenge !== undefined).length
+}
+
 function report({ out, err }: Context, plan: GradingPlan, outcome: GradingOutcome, stoppedBy?: StopReason): void {
   const { done, skipped, failures } = outcome
-  const parts = plan.labSubmissions.length
+  const parts = countWork(plan.labSubmissions)
   if (stoppedBy === 'lock') {
     throw new ExecutionError(
       `Another process took over ${plan.out} because this one stopped responding.`,

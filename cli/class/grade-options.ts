@@ -30,6 +30,12 @@ export const gradeOptions = {
     inFile: 'labs: [03-gossip]',
     saved: 'text',
   },
+  extraLabs: {
+    flag: '--extra-labs <ids>',
+    help: 'Those of the labs that are graded, but left out of the total. If you list all of them, there is no total.',
+    inFile: 'weight: 0',
+    saved: 'text',
+  },
   revision: {
     flag: '--revision <lab=n>',
     help: 'The revision of a lab that students were given, such as 17-full-node=1 (repeat for each lab)',

@@ -6,7 +6,7 @@ import { requireLab } from '../labs/resolve-lab.ts'
 import { maxPoints } from '../grading/lab/manifest.ts'
 import { parseDecimal } from './class-file/values.ts'
 import { editClass, findStudent } from './edit-class.ts'
-import { onScale } from './grades/student-grade.ts'
+import { describePoints, hasTotal, onScale } from './grades/student-grade.ts'
 import { applyManualEdit } from './history/manual-edits.ts'
 import { printOutcome, writeOutputs } from './write-outputs.ts'
 import { rereadClass } from './reread-class.ts'
@@ -70,12 +70,11 @@ export function setManualGrade(context: Context, request: SetGradeRequest, now =
     })
     const { grades, term, rows } = result
     const index = rows.findIndex((row) => row.student.id === student.id)
-    const score = rows[index]?.score ?? null
-    const pointsTotal = score === null ? undefined : `${formatNumber(score)} of ${grades.all[index]?.max} points`
-    const total = (term.hasTermGrade ? formatTermGrade(term.students[index]!) : pointsTotal) ?? 'no grade yet'
+    const own = grades.all[index]!
+    const total = (term.hasTermGrade ? formatTermGrade(term.students[index]!) : describePoints(own)) ?? 'no grade yet'
     const action =
       points === undefined ? `removed the manual grade for ${lab}` : `set ${lab} to ${formatNumber(points)} points`
-    context.out.line(`${safeLine(displayName(student))}: ${action}. Total: ${total}.`)
+    context.out.line(`${safeLine(displayName(student))}: ${action}.${hasTotal(own.parts) ? ` Total: ${total}.` : ''}`)
     if (replaced !== undefined) {
       const { points: before, why } = onScale(replaced, target.max)
       context.out.line(

@@ -123,12 +123,16 @@ export function gradingDigest(
 let cachedDigest: string | undefined
 const versionFile = join(projectRoot, 'engine', 'core', 'version.ts')
 
+/** Returns {@link hashGrader} as it was on the first call. */
+export function graderDigest(): string {
+  return (cachedDigest ??= hashGrader())
+}
+
 /**
  * Hashes the grading code and the versions of its libraries. Peerlab's own version doesn't count, so a release that
  * changes neither keeps a class's results.
  */
-export function graderDigest(): string {
-  if (cachedDigest !== undefined) return cachedDigest
+export function hashGrader(): string {
   const engineManifest = JSON.parse(readFileSync(join(projectRoot, 'engine', 'package.json'), 'utf8')) as {
     readonly dependencies: object
   }
@@ -145,8 +149,7 @@ export function graderDigest(): string {
       }
     }
   }
-  cachedDigest = hash.digest('hex')
-  return cachedDigest
+  return hash.digest('hex')
 }
 
 /** Lists the full paths of the source files under a directory, or nothing if the directory doesn't exist. */

@@ -15,7 +15,7 @@ import { OwnedFiles } from './outputs/owned-files.ts'
 import type { ReplaceLabs } from './outputs/platform-export.ts'
 import { renderSummaryAndExams } from './outputs/render-pages.ts'
 import { renderReports } from './outputs/render-reports.ts'
-import { scoreTable } from './outputs/score-table.ts'
+import { scoresCsv, scoresFile, scoreTable } from './outputs/score-table.ts'
 import { hasPlatform, listUploads, type UploadList } from './outputs/upload-list.ts'
 import type { ClassReading } from './reread-class.ts'
 import { importable } from './roster/platform-sheets.ts'
@@ -51,6 +51,7 @@ export function writeOutputs(state: ClassState, out: string, options: OutputOpti
   const directory = new OwnedFiles(out, history.fileHashes)
   const imports = final.imports.flatMap(({ path, text }) => (text === undefined ? [] : [[path, text] as const]))
   const files = new Map([...renderReports(out, stored, final), ...imports])
+  if (!hasPlatform(stored) && !final.term.hasTermGrade) files.set(scoresFile, scoresCsv(final))
   const inputs = [...files.keys()].filter((path) => directory.isForeign(path) && mayBeInput(path, stored.settings))
   for (const path of inputs) files.delete(path)
   const blocked = inputs.map(

@@ -23,6 +23,6 @@ export async function challengeResult(lab: string, grading: Promise<LabReport>):
     return { lab, medal: medalIn(report), ...(message !== undefined && { message }), ...(notRun && { notRun }) }
   } catch (error) {
     const notRun = error instanceof Error ? error.message : String(error)
-    return { lab, medal: 'none', message: `couldn't be graded: ${notRun}`, notRun }
+    return { lab, medal: 'none', message: `couldn't be graded: ${notRun}`, notRun, isUngraded: true }
   }
 }

@@ -72,6 +72,8 @@ export interface ChallengeResult {
   readonly message?: string
   /** Set if the code didn't load or run, to the reason why. */
   readonly notRun?: string
+  /** Set if the grader itself failed, so that another try may earn a medal. */
+  readonly isUngraded?: true
 }
 
 export interface LabReport {
@@ -112,6 +114,11 @@ export type ReportMetadata = Pick<
   LabReport,
   'language' | 'languageNote' | 'output' | 'questions' | 'outcomes' | 'isolation' | 'terms' | 'gradedAt' | 'seconds'
 >
+
+/** Whether a stored report can be reused. */
+export function isFinal(report: LabReport | undefined): report is LabReport {
+  return report !== undefined && report.challenge?.isUngraded !== true
+}
 
 export function passedTasks({ tasks }: Pick<LabReport, 'tasks'>): string[] {
   return tasks.flatMap(({ id, status }) => (status === 'passed' ? id : []))

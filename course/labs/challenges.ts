@@ -9,6 +9,11 @@ export function medalOf(passedTasks: readonly unknown[]): Medal | 'none' {
   return firstMissed === -1 ? 'gold' : (medals[firstMissed - 1] ?? 'none')
 }
 
+/** Returns 3 for gold, down to 0 for no medal. */
+export function rankMedal(medal: Medal | 'none' | undefined): number {
+  return medals.findIndex((each) => each === medal) + 1
+}
+
 /** Returns a phrase such as `silver medal` or `no medal`. */
 export function describeMedal(medal: Medal | 'none'): string {
   return `${medal === 'none' ? 'no' : medal} medal`

@@ -10,7 +10,13 @@ import { findFreeName } from '../exam/frozen-sheets.ts'
 import { studentDeadline, listStudents, type Student } from '../roster/student.ts'
 import { dayMs } from '../roster/timestamps.ts'
 import { formatLateRule } from '../grades/late-rule.ts'
-import { labAssignments, type Assignment, type LabAssignment, type StoredTerm } from '../term/assignment.ts'
+import {
+  labAssignments,
+  nameAfterLabs,
+  type Assignment,
+  type LabAssignment,
+  type StoredTerm,
+} from '../term/assignment.ts'
 import { formatDeadline, formatTime } from '../term/format-time.ts'
 import type { TermRules } from '../term/term-rules.ts'
 import { findMax } from '../term/weigh-grades.ts'
@@ -87,7 +93,7 @@ ${examples(now)}`
  */
 export function draftFromResults({ settings, assignments }: StoredTerm, results: string, directory: string): Draft {
   const showPath = (path: string): string => toYaml(relative(directory, path).replaceAll('\\', '/') || '.')
-  const { timeZone = 'UTC', savedOptions, gradedWith, late, rules } = settings
+  const { timeZone = 'UTC', savedOptions, gradedWith, late, rules, extraLabs = [] } = settings
   const rosterName = findFreeName('roster', (name) => !existsSync(join(directory, `${name}.csv`)))
   const roster = { path: join(directory, `${rosterName}.csv`), text: rosterCsv(listStudents(settings)) }
   const keyPath = savedOptions?.key ? showPath(savedOptions.key) : '~/peerlab.key'
@@ -107,7 +113,9 @@ export function draftFromResults({ settings, assignments }: StoredTerm, results:
     '',
     '# The results already have the work for these assignments, so list only new downloads under "submissions".',
     'assignments:',
-    ...assignments.flatMap((assignment) => assignmentLines(assignment, timeZone)),
+    ...assignments
+      .flatMap((each) => splitExtraLabs(each, extraLabs))
+      .flatMap((each) => assignmentLines(each, timeZone)),
     examples(Date.now()),
   ]
   return { text: lines.join('\n'), roster }
@@ -123,6 +131,17 @@ function ruleLines({ freeDays, dropLowest, letters }: TermRules, assignments: re
     ...(sets.length === 0 ? [] : [`dropLowest: ${toYaml(sets)}`]),
     ...(letters.length === 0 ? [] : [`letters: ${toYaml(new Map(letters.map(({ letter, from }) => [letter, from])))}`]),
   ]
+}
+
+/** In a class file, a lab that doesn't count is an assignment without weight. */
+function splitExtraLabs(assignment: Assignment, extraLabs: readonly string[]): Assignment[] {
+  const extra = assignment.labs.filter((lab) => extraLabs.includes(lab))
+  if (extra.length === 0) return [assignment]
+  const counted = assignment.labs.filter((lab) => !extra.includes(lab))
+  return [
+    { ...assignment, name: nameAfterLabs(counted), labs: counted },
+    { ...assignment, name: nameAfterLabs(extra), labs: extra, weight: 0 },
+  ].filter(({ labs }) => labs.length > 0)
 }
 
 function assignmentLines(assignment: Assignment, zone: string): string[] {

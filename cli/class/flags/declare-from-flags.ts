@@ -11,6 +11,7 @@ import type { GradingRequest } from '../grade-options.ts'
 import { identifyStudents } from '../history/identify-students.ts'
 import { note, skip, withSubject } from '../messages/message.ts'
 import { OwnedFiles } from '../outputs/owned-files.ts'
+import { scoresFile } from '../outputs/score-table.ts'
 import { checkEncoding, checkZone, parseDateOption, parseDateOrder, parseLabList } from '../parse-options.ts'
 import { readDownload, type ReadDownload } from '../read-download.ts'
 import { readRoster } from '../roster/read-roster.ts'
@@ -81,6 +82,7 @@ export async function declareFromFlags(flags: GradingRequest, run: RunInputs): P
       due,
       late,
       timeZone: zone,
+      ...(request.extraLabs !== undefined && { extraLabs: parseLabList(request.extraLabs).map(({ id }) => id) }),
       inputs: [],
       includesLastMinute: true,
       savedOptions: optionsToSave(request),
@@ -125,7 +127,7 @@ function checkRosterPath(path: string, { sheet }: Roster, { out, earlier }: RunI
   const directory = new OwnedFiles(out, earlier?.history.fileHashes ?? {})
   const isRoster = (file: string): boolean =>
     existsSync(file) && realpathSync.native(file) === realpathSync.native(path)
-  const names = ['gradebook.csv', ...(sheet === undefined ? [] : [`gradebook-${sheet.platform}.csv`])]
+  const names = ['gradebook.csv', sheet === undefined ? scoresFile : `gradebook-${sheet.platform}.csv`]
   const clash = names.find((name) => !directory.isOurs(name) && isRoster(join(out, name)))
   if (clash === undefined) return
   throw new UsageError(

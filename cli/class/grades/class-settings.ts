@@ -16,6 +16,8 @@ import type { TermRules } from '../term/term-rules.ts'
 export interface ClassSettings {
   /** The lab IDs, in course order. */
   readonly labs: readonly string[]
+  /** The labs that are graded, but left out of the total. A class file has weights instead. */
+  readonly extraLabs?: readonly string[]
   /** Null if there's no roster, in which case each submission counts as one student. */
   readonly roster: readonly Student[] | null
   /** The deadline, in ms since 1970. */

@@ -4,6 +4,7 @@ import { isGradable, uploadName, type LabSubmission, type SubmissionTime } from 
 import { findAssumptions } from './assumed-times.ts'
 import {
   allowedVersions,
+  bestChallengeAttempt,
   bestWork,
   couldWin,
   countedWork,
@@ -130,13 +131,14 @@ function createGrader(inputs: GradeInputs): Grader {
       ...(ownership.owners.get(uploadName(version)) ?? []),
     ]
     const work = settings.labs.map((lab): CountedWork => {
-      const newest = countedWork(lab, labSubmissions)
+      const challengeAttempt = bestChallengeAttempt(lab, candidates, report)
+      const newest = { ...countedWork(lab, labSubmissions), challengeAttempt }
       if (newest.labSubmission === undefined || !isGradable(newest.labSubmission)) return newest
       const owners = ownership.owners.get(newest.labSubmission.submission) ?? []
       const versions = allowedVersions(newest.labSubmission, { candidates, owners }).map(firstCopyOf)
       const times = { versions, labTime, scoreAt, settings, findSubmitters }
       const timeDoubts = [...findTimeDoubts(times), ...findAssumptions(times)]
-      const best = bestWork(newest, { candidates, owners, assess })
+      const best = bestWork(newest, { candidates, owners, assess, max: inputs.findMaxPoints(lab) })
       return { ...best, versions, upload: firstCopyOf(best.labSubmission!), timeDoubts }
     })
     const own = { student, work, labSubmissions, untimed, labTime, unmatched, lateDays }

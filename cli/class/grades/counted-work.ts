@@ -1,3 +1,5 @@
+import { rankMedal } from '../../../course/labs/challenges.ts'
+import type { LabReport } from '../../grading/report.ts'
 import type { Student } from '../roster/student.ts'
 import {
   contentHash,
@@ -25,6 +27,8 @@ export interface CountedWork {
   /** The one of those that counts. */
   readonly upload?: LabSubmission
   readonly timeDoubts?: readonly TimeDoubt[]
+  /** The upload whose medal counts, which may differ from the one with the lab's work. */
+  readonly challengeAttempt?: LabSubmission | undefined
 }
 
 /** The inputs to one student's grade. */
@@ -70,16 +74,19 @@ interface Versions {
   /** The owners of the newest work, whose roster rows can select an upload or a file in it. */
   readonly owners: readonly Student[]
   readonly assess: (work: LabSubmission) => VersionScore
+  /** The lab's points. */
+  readonly max: number
 }
 
 /**
  * Replaces the newest work with the version that earns the most, so that later work never lowers a grade. A tie goes
- * to the version that is less late, and then to the newer one. An ungraded version wins, which leaves the grade open.
+ * to the version that is less late, and then to the newer one. An ungraded version wins, which leaves the grade open,
+ * unless another has full points.
  */
-export function bestWork(newest: CountedWork, { candidates, owners, assess }: Versions): CountedWork {
+export function bestWork(newest: CountedWork, { candidates, owners, assess, max }: Versions): CountedWork {
   const { labSubmission: current } = newest
   if (current === undefined || !isGradable(current)) return newest
-  const rank = ({ score }: VersionScore): number => score ?? Number.MAX_VALUE
+  const rank = ({ score }: VersionScore): number => score ?? max - 0.001 // Scores are rounded to hundredths.
   const rivals = allowedVersions(current, { candidates, owners })
   const { work } = [current, ...rivals]
     .map((each) => ({ work: each, ...assess(each) }))
@@ -92,7 +99,7 @@ export function bestWork(newest: CountedWork, { candidates, owners, assess }: Ve
 /** Returns the versions that can count instead of the newest one. A `submission` cell rules out those it doesn't name. */
 export function allowedVersions(
   newest: LabSubmission,
-  { candidates, owners }: Omit<Versions, 'assess'>,
+  { candidates, owners }: Pick<Versions, 'candidates' | 'owners'>,
 ): LabSubmission[] {
   const versions = candidates.filter((each) => each.lab === newest.lab && isGradable(each))
   const choice = owners.find((owner) => isChosenBy(owner, newest.submission))?.submission
@@ -118,17 +125,19 @@ export function couldWin(
 }
 
 /**
- * Returns the newest submission that contains the lab's challenge. An upload with only a challenge has no lab files to
- * date it by, so we also look at the challenge's own files.
+ * Returns the submission with the best medal in the lab's challenge, and of those, the newest. An upload with only a
+ * challenge has no lab files to date it by, so we also look at the challenge's own files.
  *
  * @param labSubmissions the student's submissions for all labs, newest first
  */
-export function newestChallengeAttempt(
+export function bestChallengeAttempt(
   lab: string,
   labSubmissions: readonly LabSubmission[],
+  report: (submission: string, lab: string) => LabReport | undefined,
 ): LabSubmission | undefined {
+  const rank = ({ submission }: LabSubmission): number => rankMedal(report(submission, lab)?.challenge?.medal)
   const attemptTime = ({ handedInAt, challenge }: LabSubmission): number =>
     Date.parse(handedInAt ?? challenge?.writtenAt ?? '') || 0
   const attempts = labSubmissions.filter((each) => each.lab === lab && each.challenge !== undefined)
-  return attempts.sort((a, b) => attemptTime(b) - attemptTime(a))[0]
+  return attempts.sort((a, b) => rank(b) - rank(a) || attemptTime(b) - attemptTime(a))[0]
 }

@@ -1,14 +1,13 @@
-import { sum } from '@peerlab/engine/measures'
 import type { LabReport } from '../../grading/report.ts'
 import { uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { unknownTime } from '../submissions/upload.ts'
 import type { ClassSettings } from './class-settings.ts'
-import { newestChallengeAttempt, type CountedWork, type StudentInputs } from './counted-work.ts'
+import type { CountedWork, StudentInputs } from './counted-work.ts'
 import { measureLateness } from './lateness.ts'
 import { describePendingDeadline, unidentifiedRemark } from './pending-grades.ts'
-import { applyPenalty, meanPenalty, totalPoints } from './points.ts'
+import { applyPenalty, meanPenalty } from './points.ts'
 import { gradeRemarks } from './remarks.ts'
-import { onScale, type LabGrade, type ManualGrade, type StudentGrade } from './student-grade.ts'
+import { addUp, onScale, type LabGrade, type ManualGrade, type StudentGrade } from './student-grade.ts'
 
 /** The inputs that are the same for every student. */
 export interface AssignmentInputs {
@@ -32,7 +31,7 @@ export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs
   const { settings, report, findMaxPoints, manualGrades = [], excused = [], unidentified = [] } = assignment
   const { student, work, labSubmissions, labTime, lateDays } = inputs
   const submission = countedSubmission(work, labSubmissions)
-  const labs = work.map((each) => findReport(each, labSubmissions, report))
+  const labs = work.map((each) => findReport(each, report))
   const times = work.map(({ labSubmission, isWork }) => (isWork ? labTime(labSubmission!) : unknownTime))
   const lateness = times.map((time) => measureLateness(student, time, settings, lateDays.days))
   const latest = times.reduce((a, b) => ((b.at ?? 0) > (a.at ?? 0) ? b : a), unknownTime)
@@ -52,7 +51,8 @@ export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs
     const automatic = isExcused || pending ? noGrade : gradeWork(each, labs[i]!, lateness[i]!.penalty)
     const byHand = manual.get(each.lab)
     const outcome = byHand ? { points: byHand.points, score: byHand.points, isGraded: true, byHand } : automatic
-    return { lab: each.lab, max: findMaxPoints(each.lab), ...outcome, ...spent }
+    const extra = settings.extraLabs?.includes(each.lab) && { isExtra: true as const }
+    return { lab: each.lab, max: findMaxPoints(each.lab), ...extra, ...outcome, ...spent }
   })
   const penalties = parts.map(({ points }, i) => ({ points, penalty: lateness[i]!.penalty }))
   const details = { ...inputs, settings, submission, labs, parts, lateness, pending }
@@ -66,9 +66,7 @@ export function gradeStudent(assignment: AssignmentInputs, inputs: StudentInputs
     handedInFrom: latest.from,
     late: Math.max(0, ...lateness.map(({ late }) => late)),
     penalty: meanPenalty(penalties.filter((_, i) => work[i]!.isWork)),
-    points: totalPoints(parts.map(({ points }) => points)),
-    score: totalPoints(parts.map(({ score }) => score)),
-    max: sum(parts.map(({ max }) => max)),
+    ...addUp(parts),
     isExcused: isExcused ? true : undefined,
     remarks: isExcused ? ['excused'] : gradeRemarks(details),
   }
@@ -81,15 +79,12 @@ function gradeWork({ isWork }: CountedWork, report: LabReport | null, penalty: n
 }
 
 function findReport(
-  { lab, labSubmission }: CountedWork,
-  labSubmissions: readonly LabSubmission[],
+  { lab, labSubmission, challengeAttempt }: CountedWork,
   report: AssignmentInputs['report'],
 ): LabReport | null {
   const own = labSubmission && report(labSubmission.submission, lab)
   if (own === undefined) return null
-  // The newest attempt at the challenge may be in a different upload than the lab's work.
-  const attempt = newestChallengeAttempt(lab, labSubmissions)
-  const challenge = attempt && report(attempt.submission, lab)?.challenge
+  const challenge = challengeAttempt && report(challengeAttempt.submission, lab)?.challenge
   return challenge === undefined ? own : { ...own, challenge }
 }
 

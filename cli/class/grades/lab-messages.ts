@@ -5,7 +5,7 @@ import { uploadId } from '../history/upload-ids.ts'
 import { ask, note, skip, type Message, type Topic } from '../messages/message.ts'
 import type { LabSubmission } from '../submissions/lab-submission.ts'
 import type { ClassSettings } from './class-settings.ts'
-import { newestChallengeAttempt, type CountedWork, type StudentInputs, type VersionScore } from './counted-work.ts'
+import type { CountedWork, StudentInputs, VersionScore } from './counted-work.ts'
 import { mayLackMovedHelper } from './lab-program.ts'
 import type { LabGrade, StudentGrade } from './student-grade.ts'
 import { askAboutUploads } from './unclear-uploads.ts'
@@ -46,7 +46,7 @@ const helperTopic: Topic = {
 export function findLabMessages({ parts, labs }: StudentGrade, inputs: LabInputs): Message[] {
   return parts.flatMap((grade, i) => {
     const work = inputs.work[i]!
-    const messages = noteChallenge(labs[i], inputs)
+    const messages = noteChallenge(labs[i], work, inputs)
     if (grade.byHand !== undefined) return [...messages, ...noteManualGrade(grade, work, inputs)]
     // Until the student's deadline or identity is settled, there's nothing to ask.
     if (grade.points === null && !grade.isGraded) return messages
@@ -118,10 +118,10 @@ function describeRun(report: LabReport): string | undefined {
   return otherSeed && `the diagnosis is for another seed: ${describeFailure(otherSeed)}`
 }
 
-function noteChallenge(report: LabReport | null | undefined, { student, labSubmissions }: LabInputs): Message[] {
+function noteChallenge(report: LabReport | null | undefined, work: CountedWork, { student }: LabInputs): Message[] {
   if (report?.challenge === undefined || report.challenge.medal === 'gold') return []
   const { lab, notRun } = report.challenge
-  const skipped = newestChallengeAttempt(report.lab, labSubmissions)?.challenge?.skipped ?? []
+  const skipped = work.challengeAttempt?.challenge?.skipped ?? []
   const details = [...(notRun === undefined ? [] : [`the code didn't load or run: ${notRun}`]), ...skipped]
   return details.length === 0 ? [] : [note(`The medal for ${lab} may be too low:`, { student, details })]
 }

@@ -5,9 +5,9 @@ import type { ClassSettings } from './class-settings.ts'
 import { formatNames } from '../../shared/format-names.ts'
 import { codeKey, uploadName, type LabSubmission } from '../submissions/lab-submission.ts'
 import { describeTime } from '../term/format-time.ts'
-import { newestChallengeAttempt, type CountedWork, type StudentInputs } from './counted-work.ts'
+import type { CountedWork, StudentInputs } from './counted-work.ts'
 import { describeLatePenalty, type LabLateness } from './lateness.ts'
-import type { LabGrade } from './student-grade.ts'
+import { hasTotal, isSkipped, type LabGrade } from './student-grade.ts'
 
 /** The details of one student's grade. `work`, `labs`, `parts`, and `lateness` are in the order of the class's labs. */
 export interface GradeDetails extends StudentInputs {
@@ -22,7 +22,7 @@ export interface GradeDetails extends StudentInputs {
 
 /** Explains anything unexpected about a grade to the student and the instructor. Remarks have no final period. */
 export function gradeRemarks(details: GradeDetails): string[] {
-  const { settings, submission, work, labs, parts, pending } = details
+  const { settings, work, labs, parts, pending } = details
   return [
     ...(pending === undefined ? [] : [pending]),
     ...(pending === undefined && details.labSubmissions.length === 0 ? ['nothing submitted'] : []),
@@ -34,8 +34,11 @@ export function gradeRemarks(details: GradeDetails): string[] {
     ...lateDayRemarks(details),
     ...lateRemarks(details),
     ...work.flatMap((each, i) => versionRemarks(each, parts[i]!)),
-    ...work.flatMap(({ labSubmission }) =>
-      labSubmission === undefined ? [] : submissionRemarks(labSubmission, submission),
+    ...parts.flatMap(({ lab, isExtra, isGraded }) =>
+      isExtra && isGraded && hasTotal(parts) ? `${lab}: an extra lab, which isn't part of the total` : [],
+    ),
+    ...work.flatMap(({ labSubmission }, i) =>
+      labSubmission === undefined || isSkipped(parts[i]!) ? [] : submissionRemarks(labSubmission, details),
     ),
     ...labs.flatMap((lab, i) => {
       const wasGraded = work[i]!.labSubmission?.trouble === undefined && parts[i]!.byHand === undefined
@@ -51,7 +54,7 @@ function uncountedRemarks({ labSubmissions, work }: GradeDetails): string[] {
   const counted = work.flatMap(({ labSubmission }) => labSubmission ?? [])
   const hasWork = work.some(({ isWork }) => isWork)
   const sources = counted.filter(({ missing }) => !hasWork || missing !== 'absent')
-  const attempts = work.flatMap(({ lab }) => newestChallengeAttempt(lab, labSubmissions) ?? [])
+  const attempts = work.flatMap(({ challengeAttempt }) => challengeAttempt ?? [])
   const countedNames = new Set([...sources, ...attempts].map(uploadName))
   const countedCode = new Set(counted.map(codeKey))
   const names = labSubmissions
@@ -65,11 +68,15 @@ function versionRemarks({ lab, newestScore }: CountedWork, { score, byHand }: La
   return [`${lab}: an earlier version counts, because the newest one would score ${formatNumber(newestScore)}`]
 }
 
-function submissionRemarks(labSubmission: LabSubmission, submission: string | null): string[] {
+function submissionRemarks(labSubmission: LabSubmission, { submission, labSubmissions }: GradeDetails): string[] {
   const { lab, missing, trouble, remarks = [] } = labSubmission
   const source = uploadName(labSubmission)
+  const labsIn = (name: string | null): Set<string> =>
+    new Set(labSubmissions.flatMap((each) => (each.submission === name && each.missing === undefined ? each.lab : [])))
+  // It's normal to submit each lab separately.
+  const isSeparate = missing === undefined && labsIn(source).isDisjointFrom(labsIn(submission))
   return [
-    ...(source === submission || submission === null || missing === 'absent'
+    ...(source === submission || submission === null || missing === 'absent' || isSeparate
       ? []
       : [`graded from an earlier submission (${fullLine(source)})`]),
     ...(trouble === undefined ? [] : [trouble]),

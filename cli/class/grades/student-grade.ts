@@ -1,6 +1,8 @@
+import { sum } from '@peerlab/engine/measures'
 import type { LabReport } from '../../grading/report.ts'
 import type { Student } from '../roster/student.ts'
 import type { SubmissionTime } from '../submissions/lab-submission.ts'
+import { roundToHundredths, totalPoints } from './points.ts'
 
 /**
  * A grade that the instructor set with `class set`. It survives regrading. Stored as JSON, so the field names must not
@@ -37,6 +39,8 @@ export interface LabGrade {
   /** The points after the late penalty, rounded to two decimal places. */
   readonly score: number | null
   readonly max: number
+  /** Set if the lab is left out of the total. */
+  readonly isExtra?: true
   /** Whether the lab has work or a manual grade. If not, we never overwrite the platform's grade. */
   readonly isGraded: boolean
   readonly byHand?: ManualGrade | undefined
@@ -72,7 +76,7 @@ export interface StudentGrade {
   readonly late: number
   /** The late penalty, from 0 to 1. If it differs between labs, this is the mean, weighted by their points. */
   readonly penalty: number
-  /** The total for all labs, or null if any lab has no grade yet. */
+  /** The total for all but the extra labs, or null if any of them has no grade yet. */
   readonly points: number | null
   /** The points after the late penalty, rounded to two decimal places. */
   readonly score: number | null
@@ -88,4 +92,30 @@ export interface StudentGrade {
 export interface GradeRow extends Pick<StudentGrade, 'student' | 'score' | 'parts'> {
   /** Whether the total is empty because of an open question. */
   readonly isWithheld?: boolean
+}
+
+export function addUp(parts: readonly LabGrade[]): Pick<StudentGrade, 'points' | 'score' | 'max'> {
+  const counted = parts.filter(({ isExtra }) => !isExtra)
+  return {
+    points: totalPoints(counted.map(({ points }) => points)),
+    score: totalPoints(counted.map(({ score }) => score)),
+    max: sum(counted.map(({ max }) => max)),
+  }
+}
+
+/** False if every lab is an extra one. */
+export function hasTotal(parts: readonly LabGrade[]): boolean {
+  return parts.length === 0 || parts.some(({ isExtra }) => !isExtra)
+}
+
+/** Whether it's an extra lab that the student didn't attempt, which their report leaves out. */
+export function isSkipped({ isExtra, isGraded }: LabGrade): boolean {
+  return isExtra === true && !isGraded
+}
+
+/** Returns text such as `80 of 100 points`, or undefined if there's no grade yet. Without a total, it lists the labs. */
+export function describePoints({ score, max, parts }: StudentGrade, unit = ' points'): string | undefined {
+  if (hasTotal(parts)) return score === null ? undefined : `${roundToHundredths(score)} of ${max}${unit}`
+  const graded = parts.filter((part) => part.isGraded && part.score !== null)
+  return graded.map((part) => `${part.score} of ${part.max}${unit} in ${part.lab}`).join(', ') || undefined
 }

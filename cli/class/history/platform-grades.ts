@@ -3,7 +3,7 @@ import { sum } from '@peerlab/engine/measures'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { formatNumber } from '../../shared/format.ts'
 import { roundScore, roundToHundredths, totalPoints } from '../grades/points.ts'
-import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
+import { addUp, type LabGrade, type StudentGrade } from '../grades/student-grade.ts'
 import type { ImportSheet } from '../roster/import-sheet.ts'
 import { gradeTargets, type GradeTarget } from '../roster/lab-columns.ts'
 import { normalizeGrade, readCell, roundsTo, type Cell } from '../roster/read-cell.ts'
@@ -163,15 +163,12 @@ export function withPlatformGrades(studentGrade: StudentGrade, cells: readonly G
     const points = part.isGraded && part.points !== null ? part.points : roundScore(score)
     return { ...part, points, score, isFromPlatform: true, ...(!part.isGraded && { entered: cell.entry }) }
   })
-  const required = withoutExcused(unrounded)
   const isComplete = studentGrade.parts.every((part) => part.points === null && editOf(part) !== undefined)
   const remarks = edits.map((cell) => `${cell.target.labs.join(', ')}: ${describeOverride(cell)}`)
   return {
     ...studentGrade,
     parts: unrounded.map((part) => ({ ...part, score: roundScore(part.score) })),
-    points: totalPoints(required.map(({ points }) => points)),
-    score: totalPoints(required.map(({ score }) => score)),
-    max: sum(required.map(({ max }) => max)),
+    ...addUp(withoutExcused(unrounded)),
     // If we had no grade at all, our remarks only say why.
     remarks: [...(isComplete ? [] : studentGrade.remarks), ...remarks],
   }

@@ -6,7 +6,7 @@ import { historySection } from './history-section.ts'
 import type { UploadRow } from '../history/upload-rows.ts'
 import { html, type Markup } from '../../../shared/html.ts'
 import type { FailureGroup, ItemStatistics, SubmissionReport } from './item-analysis.ts'
-import type { StudentGrade } from '../grades/student-grade.ts'
+import { hasTotal, type StudentGrade } from '../grades/student-grade.ts'
 import type { ClassGrades } from '../grades/compute-grades.ts'
 import { similaritySection } from './similarity-section.ts'
 import { classPageStyle } from './class-page-style.ts'
@@ -49,10 +49,11 @@ const maxFailureGroups = 40
  */
 export function renderClassPage(data: PageData): string {
   const { grades, term, settings, entries, similarities, examined = [], uploadRows = [] } = data
+  const showsTotals = hasTotal(grades.all[0]?.parts ?? [])
   const sections = [
-    ['assignments', 'Assignments', assignmentsSection(term, data.preparedExams)],
+    ['assignments', 'Assignments', showsTotals ? assignmentsSection(term, data.preparedExams) : null],
     ['files', 'Files', data.files],
-    ['scores', 'Scores', scores(data)],
+    ['scores', 'Scores', showsTotals ? scores(data) : null],
     ['students', 'Students', studentsSection(grades.all, term, similarities)],
     ['notes', 'Notes', notesSection(entries)],
     ['history', 'Stored uploads', historySection(uploadRows, settings.timeZone)],
@@ -66,7 +67,8 @@ export function renderClassPage(data: PageData): string {
   const content = html`<h1>Class summary</h1>
     <p class="soft">${settings.labs.join(', ')}</p>
     <nav>${sections.flatMap(([id, name, section]) => (section ? html`<a href="#${id}">${name}</a>` : []))}</nav>
-    ${questionsSection(entries)} ${keyStatistics(data)} ${sections.map(([, , section]) => html`${section} `)}`
+    ${questionsSection(entries)} ${showsTotals ? keyStatistics(data) : null}
+    ${sections.map(([, , section]) => html`${section} `)}`
   return htmlPage(`Class summary: ${settings.labs.join(', ')}`, classPageStyle, content)
 }
 

@@ -1,7 +1,7 @@
 import { csvRows, type CsvValue } from '../../shared/csv-cells.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
-import type { StudentGrade } from '../grades/student-grade.ts'
+import { hasTotal, type StudentGrade } from '../grades/student-grade.ts'
 import { dayMs } from '../roster/timestamps.ts'
 import { attemptedChallenges, medalFor } from './medals.ts'
 import { maxNameLength } from './student-report.ts'
@@ -46,7 +46,9 @@ function rowOf(grade: StudentGrade, manifests: readonly Manifest[]): CsvValue[] 
   const reports = labs.filter((lab) => lab !== null)
   const { terms } = reports[0] ?? {}
   return [
-    ...[...names, score, max, points, penalty],
+    ...names,
+    ...(hasTotal(parts) ? [score, max, points] : [null, null, null]),
+    penalty,
     daysLate(late),
     handedIn === null ? null : new Date(handedIn).toISOString(),
     handedInFrom,

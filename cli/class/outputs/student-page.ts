@@ -1,7 +1,7 @@
 /** A student's report as a self-contained page. */
 import { html, type Markup } from '../../../shared/html.ts'
 import { roundToHundredths } from '../grades/points.ts'
-import type { StudentGrade } from '../grades/student-grade.ts'
+import { describePoints, isSkipped, type StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
 import { formatTimes } from '../term/format-time.ts'
 import {
@@ -35,7 +35,7 @@ export function studentPage(grade: StudentGrade, term: TermResults, assignment?:
   // The platform gives a group's reports to all of its members, who must not learn about each other's other work.
   const showsLateDays =
     group === '' && term.assignments.some((each) => each.name === assignment && each.kind === 'labs')
-  const points = grade.score === null ? 'No grade yet' : `${grade.score} of ${grade.max} points`
+  const points = describePoints(grade) ?? 'No grade yet'
   const content = html`<h1>${name}</h1>
     ${term.hasTermGrade && assignment === undefined ? termSummary(own, term) : html`<p class="total"><b>${points}</b></p>`}
     ${group === '' ? null : html`<p class="soft">Group ${group}: one submission counts for every member.</p>`}
@@ -66,11 +66,17 @@ function assignmentSection(grade: StudentGrade, term: TermResults, own: Assignme
   const { name, kind, labs } = term.assignments[index]!
   const { score, max, status, remarks } = own
   const labSections = grade.parts.flatMap((part, i) =>
-    kind === 'labs' && status !== 'excused' && labs.includes(part.lab) ? labSection(part, grade.labs[i] ?? null) : [],
+    kind === 'labs' && status !== 'excused' && labs.includes(part.lab) && !isSkipped(part)
+      ? labSection(part, grade.labs[i] ?? null)
+      : [],
   )
   const result = score === null ? formatAssignmentGrade(own) : `${roundToHundredths(score)} of ${max}`
-  return html`<h2 class="row" id="assignment-${index}"><span>${name}</span> <span>${result}</span></h2>
-    ${times(own, term.timeZone)} ${bulletList(remarks)} ${labSections}${own.review && examSection(own.review)}`
+  // Such an assignment is named after all of its labs, and the page already starts with its points.
+  const heading = grade.parts.some(({ isExtra }) => isExtra)
+    ? html`<h2>Labs</h2>`
+    : html`<h2 class="row" id="assignment-${index}"><span>${name}</span> <span>${result}</span></h2>`
+  return html`${heading} ${times(own, term.timeZone)} ${bulletList(remarks)}
+  ${labSections}${own.review && examSection(own.review)}`
 }
 
 function times({ deadline, submittedAt }: AssignmentGrade, timeZone: string): Markup | null {

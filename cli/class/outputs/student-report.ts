@@ -3,7 +3,7 @@ import { toPublishedReport, type LabReport, type TaskReport } from '../../gradin
 import type { ExamReview, QuestionReview } from '../exam/exam-review.ts'
 import { formatDuration } from '../grades/lateness.ts'
 import { roundScore, roundToHundredths } from '../grades/points.ts'
-import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
+import { describePoints, isSkipped, type LabGrade, type StudentGrade } from '../grades/student-grade.ts'
 import { displayName, type Student } from '../roster/student.ts'
 import { describeTime } from '../term/format-time.ts'
 import { findTermGrade, formatTermGrade, type TermResults } from '../term/term-results.ts'
@@ -22,11 +22,11 @@ export const maxNameLength = 300
 
 /** Renders a student's report on their labs. All text that the student controls is escaped. */
 export function studentReport(grade: StudentGrade, timeZone = 'UTC', format = markdown): string {
-  const { student, labs, parts, score, max } = grade
+  const { student, labs, parts } = grade
   if (grade.isExcused) return joinReport(format, student, 'excused', [])
-  return joinReport(format, student, score === null ? 'no grade yet' : `${score} of ${max} points`, [
+  return joinReport(format, student, describePoints(grade) ?? 'no grade yet', [
     list(submissionDetails(format, grade, timeZone)),
-    ...parts.flatMap((part, i) => labBlocks(format, part, labs[i] ?? null)),
+    ...parts.flatMap((part, i) => (isSkipped(part) ? [] : labBlocks(format, part, labs[i] ?? null))),
     ...isolationBlocks(format, labs),
   ])
 }

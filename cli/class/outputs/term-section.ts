@@ -2,7 +2,7 @@
 import { mean, median } from '@peerlab/engine/measures'
 import { html, type Markup } from '../../../shared/html.ts'
 import { roundToHundredths } from '../grades/points.ts'
-import type { StudentGrade } from '../grades/student-grade.ts'
+import { describePoints, hasTotal, type StudentGrade } from '../grades/student-grade.ts'
 import type { LabSimilarity } from '../similarity/lab-similarity.ts'
 import { formatTime } from '../term/format-time.ts'
 import {
@@ -60,18 +60,19 @@ export function studentsSection(
   term: TermResults,
   similarities: readonly LabSimilarity[],
 ): Markup {
-  const headers = [term.hasTermGrade ? 'grade so far' : 'points', ...term.assignments.map(({ name }) => name)]
+  const shown = hasTotal(grades[0]?.parts ?? []) ? term.assignments : []
+  const headers = [term.hasTermGrade ? 'grade so far' : 'points', ...shown.map(({ name }) => name)]
   const rows = grades.map((grade, i) => {
     const own = term.students[i]!
     const { id, name, group } = grade.student
     const remarks = term.hasTermGrade ? [...describeLateDays(own), ...labeledRemarks(own)] : grade.remarks
-    const points = grade.score === null ? undefined : `${roundToHundredths(grade.score)} of ${grade.max}`
+    const points = describePoints(grade, '')
     const notes = [...remarks, ...describeSimilarity(grade, similarities)]
     return html`<tbody class="student">
       <tr>
         <td><a href="reports/${studentFileName(id)}.html">${id}</a> ${name}${group && ` (group ${group})`}</td>
         <td class="number"><b>${(term.hasTermGrade ? formatTermGrade(own) : points) ?? '–'}</b></td>
-        ${numberCells(...own.assignments.map(formatAssignmentGrade))}
+        ${numberCells(...shown.map((_, column) => formatAssignmentGrade(own.assignments[column]!)))}
       </tr>
       <tr>
         <td colspan="${headers.length + 1}">${notes.map((note) => html`<small>${note}</small>`)}</td>

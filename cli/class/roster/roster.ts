@@ -275,14 +275,17 @@ class RosterParser {
   }
 
   /**
-   * Turns `Ash, Ann` into `Ann Ash`. If there's a first name column but no last name column, "Name" holds the last
-   * name.
+   * Turns `Ash, Ann` into `Ann Ash`, unless it's a display name. If there's a first name column but no last name column,
+   * "Name" holds the last name.
    */
   #nameOf(row: TableRow): string {
     const first = this.#cell(row, 'first')
     const last = this.#cell(row, 'last')
     const name = this.#cell(row, 'name')
     const isLast = this.#columns.has('first') && !this.#columns.has('last')
+    const isDisplayName =
+      normalizeHeader(this.#table.header[this.#columns.get('name')?.[0] ?? -1] ?? '') === 'display name'
+    if (name !== '' && isDisplayName) return name
     if (name !== '' && !isLast) return name.replace(/^([^,]+), ([^,]+)$/, '$2 $1')
     return [first, isLast ? name : last].filter((part) => part !== '').join(' ')
   }

@@ -159,7 +159,9 @@ function weigh(
       return { lab, points, score: points, max, isGraded: points !== null, byHand, ...source }
     })
     const total = term.hasTermGrade ? grade : score
-    const isTotalWithheld = term.hasTermGrade ? isWithheld(termGradeName) : parts.some((part) => part.isWithheld)
+    const isTotalWithheld = term.hasTermGrade
+      ? isWithheld(termGradeName)
+      : parts.some((part) => part.isWithheld && !part.isExtra)
     return { student, score: total, parts: [...parts, ...scored], isWithheld: isTotalWithheld }
   })
   return { assignments, grades, term, rows }

@@ -87,7 +87,7 @@ function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAss
   const manifests = readManifestsFor(assignments.flatMap(({ settings }) => settings.labs))
   const maxima = new Map(manifests.map((manifest) => [manifest.id, maxPoints(manifest)]))
   const submitters = countedLabSubmissions(term).map(uploadName)
-  const { asOf, timeZone, rules } = term.settings
+  const { asOf, timeZone, rules, extraLabs = [] } = term.settings
   const shared = {
     submitters,
     report,
@@ -97,7 +97,7 @@ function listInputs(term: StoredTerm, report: GradeInputs['report']): Map<LabAss
   }
   return new Map(
     assignments.map((assignment) => {
-      const settings = { ...assignment.settings, timeZone, rules, ...(asOf !== undefined && { asOf }) }
+      const settings = { ...assignment.settings, timeZone, rules, extraLabs, ...(asOf !== undefined && { asOf }) }
       const labSubmissions = countedLabSubmissions(term, settings).sort(byName)
       return [assignment, { ...shared, settings, labSubmissions, excused: assignment.excused }]
     }),

@@ -1,7 +1,7 @@
 import { sum } from '@peerlab/engine/measures'
 import { maxPoints, readManifestsFor } from '../../grading/lab/manifest.ts'
-import { roundToHundredths, toPercent, totalPoints } from '../grades/points.ts'
-import type { LabGrade, StudentGrade } from '../grades/student-grade.ts'
+import { roundToHundredths, toPercent } from '../grades/points.ts'
+import { addUp, type LabGrade, type StudentGrade } from '../grades/student-grade.ts'
 import { withoutExcused } from '../history/platform-grades.ts'
 import { studentDeadline, type Student } from '../roster/student.ts'
 import { scoredAssignments, type Assignment, type LabAssignment, type StoredTerm } from './assignment.ts'
@@ -26,7 +26,7 @@ export function weighGrades(
   const shown = term.assignments.filter((assignment) => assignment.kind !== 'labs' || assignment.isOmitted !== true)
   const columns = shown.map((assignment) => {
     const labGrades = graded.find((each) => each.assignment === assignment)?.grades.all
-    const max = labGrades?.[0] ? sum(labGrades[0].parts.map((part) => part.max)) : findMax(assignment)
+    const max = labGrades?.[0] ? addUp(labGrades[0].parts).max : findMax(assignment)
     const grades = students.map(({ student, parts }, i): UnweighedGrade => {
       const outcome =
         assignment.kind === 'labs'
@@ -86,7 +86,8 @@ function summarize(assignment: Assignment, max: number): AssignmentSummary {
 function sumLabs(parts: readonly LabGrade[], { labs }: LabAssignment): { score: number | null; max?: number } {
   const own = withoutExcused(parts.filter(({ lab }) => labs.includes(lab)))
   if (own.length === 0) return { score: null }
-  return { score: totalPoints(own.map(({ score }) => score)), max: sum(own.map(({ max }) => max)) }
+  const { score, max } = addUp(own)
+  return { score, max }
 }
 
 function labOutcome(

@@ -45,8 +45,7 @@ export function withholdLabs(grade: StudentGrade, withheld: WithheldGrades): Stu
     ...grade,
     parts,
     labs: grade.labs.map((report, i) => (parts[i]!.isWithheld ? null : report)),
-    points: null,
-    score: null,
+    ...(parts.some((part) => part.isWithheld && !part.isExtra) && { points: null, score: null }),
     question,
     remarks: grade.score === null ? grade.remarks : [withheldRemark],
   }

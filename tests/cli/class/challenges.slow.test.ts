@@ -29,6 +29,7 @@ test("grading awards no medal and doesn't throw when a challenge crashes the gra
   expect(result).toEqual({
     lab: 'a-challenge',
     medal: 'none',
+    isUngraded: true,
     notRun: 'timed out',
     message: "couldn't be graded: timed out",
   })

@@ -55,7 +55,7 @@ describe('class grade', () => {
   it('produces the same output files no matter how often it is interrupted', async () => {
     await grade('whole')
     const expected = filesOf(at('whole'))
-    expect(Object.keys(expected)).toHaveLength(3 + 3 * names.length)
+    expect(Object.keys(expected)).toHaveLength(4 + 3 * names.length)
     await fc.assert(
       fc.property(
         fc.array(fc.nat({ max: 8 }), { maxLength: 4 }),

@@ -95,7 +95,7 @@ describe('class grade', () => {
     expect(await dry({ anyway: true, dryRun: false })).toMatchObject({
       code: undefined,
       refusal: '',
-      out: expect.stringMatching(/^Graded 1 lab submission\./) as string,
+      out: expect.stringMatching(/^Graded 0 lab submissions\./) as string,
     })
     const again = await run((context) => regradeClass(context, { folder: at('marks'), task: 'cost' }))
     expect(again.out).toContain('0 of 1 submission passed')

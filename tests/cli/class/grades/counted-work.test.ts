@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { bestWork, countedWork, newestChallengeAttempt } from '../../../../cli/class/grades/counted-work.ts'
+import { bestChallengeAttempt, bestWork, countedWork } from '../../../../cli/class/grades/counted-work.ts'
 import { labSubmissionOf, studentOf } from '../../support/class-data.ts'
 
 const uploads = {
@@ -24,7 +24,7 @@ test.each([
   expect(countedWork('a', all)).toEqual({ lab: 'a', labSubmission: uploads[expected], isWork })
 })
 
-test('a challenge is dated by its upload, or else by its own file', () => {
+test('without a better medal, the newest challenge counts, as dated by its upload or else by its own file', () => {
   const attempts = [
     { lab: 'a', handedInAt: '2026-01-01', challenge: { writtenAt: '2026-09-01' } },
     { lab: 'a', challenge: { writtenAt: '2026-02-01' } },
@@ -32,7 +32,7 @@ test('a challenge is dated by its upload, or else by its own file', () => {
     { lab: 'a', handedInAt: '2026-03-01' },
     { lab: 'b', handedInAt: '2026-04-01', challenge: {} },
   ]
-  expect(newestChallengeAttempt('a', attempts)).toBe(attempts[1])
+  expect(bestChallengeAttempt('a', attempts, () => undefined)).toBe(attempts[1])
 })
 
 describe('bestWork', () => {
@@ -48,7 +48,10 @@ describe('bestWork', () => {
   function choose(candidates: (typeof newest)[], choice = '') {
     const owners = [studentOf('ann'), studentOf('bob', { submission: choice })]
     const assess = ({ score, lateMs }: typeof newest) => ({ score, lateMs })
-    return bestWork({ lab: newest.lab, labSubmission: candidates[0], isWork: true }, { candidates, owners, assess })
+    return bestWork(
+      { lab: newest.lab, labSubmission: candidates[0], isWork: true },
+      { candidates, owners, assess, max: 100 },
+    )
   }
 
   test.each([

@@ -130,8 +130,8 @@ describe('several submissions from one student', () => {
     expect(remarks['Ann Ash']).toMatch(
       /^other submissions that don't count: Lab 4_ann\S*, Lab 3_ann_attempt_2026-11-20/,
     )
-    expect((await graded(files, plainRoster, { labs: 'gossip,partitions' })).remarks['Ann Ash']).toContain(
-      'gossip: graded from an earlier submission',
+    expect((await graded(files, plainRoster, { labs: 'gossip,partitions' })).remarks['Ann Ash']).toBe(
+      "other submissions that don't count: Lab 3_ann_attempt_2026-11-20-10-00-00",
     )
   })
 
