@@ -10,13 +10,14 @@ import type { Exchange } from './http/router.ts'
 import type { SharingOptions } from './http/sharing.ts'
 import type { Handout } from './session/handout.ts'
 import type { ScoreSubmission } from './submissions/session-submissions.ts'
+import type { SubmissionLog } from './submissions/submission-log.ts'
 import { Store } from './session/store.ts'
 
 /** The separately built parts of the site. Each has an option that resolves to its directory. */
 export type App = 'decks' | 'phone' | 'practice' | 'embed' | 'read' | 'stills'
 
 /** The options that change when the presenter opens other slides. */
-export type Presented = Pick<StageOptions, 'shows' | 'page' | 'store' | 'handout'>
+export type Presented = Pick<StageOptions, 'shows' | 'page' | 'store' | 'submissions' | 'handout'>
 
 export interface StageOptions {
   /** Resolves to the directory of the built decks. Called on the first request for them. */
@@ -88,4 +89,6 @@ export interface StageOptions {
    * @param isNew true if the presenter asked for a new session; otherwise the previous session may be resumed
    */
   readonly store?: (isNew: boolean) => Store
+  /** Opens the workshop's submissions, which outlast a change of slides. Without them, a session accepts none. */
+  readonly submissions?: (session: Store, isNew: boolean) => SubmissionLog | undefined
 }

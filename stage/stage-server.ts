@@ -103,7 +103,8 @@ export class StageServer {
     const { workspace, packed } = this.#options
     const store = presented.store?.(isNew) ?? new Store()
     const room = new Room((request) => this.#isPresenter(request), store)
-    const labs = new SessionLabs(this.#options, room, store)
+    const submissionLog = presented.submissions?.(store, isNew)
+    const labs = new SessionLabs({ ...this.#options, submissionLog }, room, store)
     const audience = new Audience(room, store, labs)
     const network = this.#options.network && new SessionNetwork(this.#options.network, room, store)
     const cleanups = [

@@ -8,6 +8,21 @@ export async function isInSession(): Promise<boolean> {
   return response?.status === 200 && response.headers.get('content-type') === 'application/json'
 }
 
+const computerIdKey = 'peerlab.room.from'
+const cookieLifetimeSeconds = 365 * 24 * 3600
+
+/**
+ * Identifies this browser to the presenter. Unlike local storage, a cookie survives a restart on another port. Don't
+ * keep the result, because two new tabs can each draw an ID, and only the last one stays.
+ */
+export function getComputerId(): string {
+  const saved = document.cookie.split('; ').find((cookie) => cookie.startsWith(`${computerIdKey}=`))
+  if (saved !== undefined) return saved.slice(computerIdKey.length + 1)
+  const id = getOrCreateToken(computerIdKey)
+  document.cookie = `${computerIdKey}=${id}; path=/practice; max-age=${cookieLifetimeSeconds}; samesite=strict`
+  return id
+}
+
 /** Returns a random value that this browser remembers. If storage is unavailable, it lasts until the page reloads. */
 export function getOrCreateToken(storageKey: string): string {
   const newId = crypto.getRandomValues(new Uint32Array(4)).join('')

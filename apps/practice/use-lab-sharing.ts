@@ -5,10 +5,9 @@ import { LabReporter, type ReporterStatus } from '../../stage/protocol/lab-repor
 import { describeImprovement } from '../../stage/protocol/submissions.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import type { TaskCheck } from './checks/use-task-check.ts'
-import { getOrCreateToken, isInSession } from './room.ts'
+import { getComputerId, isInSession } from './room.ts'
 import type { LabWork } from './use-work.ts'
 
-const clientIdStorageKey = 'peerlab.room.from'
 /** Half-typed code doesn't compile either, so an error has to last before we report it without a check. */
 const compileGraceMs = 20_000
 
@@ -44,7 +43,12 @@ export function useLabSharing(lab: Lab, { work, results, source, compileProblem 
 
   onMounted(async () => {
     if (!(await isInSession()) || isDisposed) return
-    const sender = { from: getOrCreateToken(clientIdStorageKey), lab: lab.id }
+    const sender = {
+      lab: lab.id,
+      get from() {
+        return getComputerId()
+      },
+    }
     reporter.value = new LabReporter(location.origin, sender, (latest) => (status.value = latest))
     void reporter.value.report({ passed: work.value.passed, ...checks.outcome.value })
   })

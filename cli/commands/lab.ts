@@ -264,8 +264,10 @@ export function labCommand(context: Context): Command {
     .usage('[lab] [options]')
     .argument('[lab]', 'The lab to submit, such as 03-gossip (default: the lab you last checked)')
     .option('--session <address>', presenterAddressHelp)
-    .option('--name <name>', 'Your name, which you only need to give once. Another name counts as another participant.')
-    .option('--id <id>', 'Your student ID or email address, if the presenter asks for it')
+    .option('--name <name>', 'Your name, which you only need to give once')
+    .option('--id <id>', 'Your student ID or email address, which identifies you on any computer')
+    .option('--correction', 'Replace the name or ID that you submitted under before')
+    .option('--someone-else', 'Submit as another person than the last one in this workspace')
     .details({
       examples: {
         'Submit your gossip lab': 'npx peerlab lab submit 03-gossip --session 192.168.1.5:3030 --name "Ada Alder"',

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { rmSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { isChallengeId } from '../../course/labs/challenges.ts'
 import { writeAtomically } from '../../shared/write-atomically.ts'
@@ -33,24 +33,25 @@ const sessionTtlMs = 12 * 3_600_000
 
 /** Saves any session options and returns the current session, or undefined if there isn't one. */
 export function resolveSession({ session: address, name }: RoomOptions): LabSession | undefined {
+  const { session: saved, from } = readSessionFile()
   if (address === 'none') {
-    rmSync(sessionFile, { force: true })
+    // The presenter knows this computer by its ID, so that outlasts the session.
+    if (from !== undefined) save({ from })
     return
   }
-  const saved = readSavedSession()
   if (address === undefined && (name === undefined || saved === undefined)) return saved
   const room = {
     address: address === undefined ? saved!.address : parseAddress(address),
-    from: saved?.from ?? randomBytes(12).toString('base64url'),
+    from: from ?? randomBytes(12).toString('base64url'),
     name: name ?? saved?.name,
     hasSubmitted: saved?.hasSubmitted,
   }
-  writeAtomically(sessionFile, JSON.stringify(room), { mode: 0o600 })
+  save(room)
   return room
 }
 
 export function markSubmitted(session: LabSession): void {
-  writeAtomically(sessionFile, JSON.stringify({ ...session, hasSubmitted: true }), { mode: 0o600 })
+  save({ ...session, hasSubmitted: true })
 }
 
 /** Returns a notice if a check has passed more tasks than any version that the student has submitted. */
@@ -102,12 +103,16 @@ export function parseAddress(text: string): string {
   )
 }
 
-function readSavedSession(): LabSession | undefined {
+function save(session: Partial<LabSession>): void {
+  writeAtomically(sessionFile, JSON.stringify(session), { mode: 0o600 })
+}
+
+function readSessionFile(): { readonly session?: LabSession; readonly from?: string } {
   try {
-    if (Date.now() - statSync(sessionFile).mtimeMs > sessionTtlMs) return undefined
-    const room = JSON.parse(readText(sessionFile)) as LabSession
-    return URL.canParse(room.address) ? room : undefined
+    const session = JSON.parse(readText(sessionFile)) as LabSession
+    const isJoined = URL.canParse(session.address) && Date.now() - statSync(sessionFile).mtimeMs <= sessionTtlMs
+    return { from: session.from, ...(isJoined && { session }) }
   } catch {
-    return undefined
+    return {}
   }
 }

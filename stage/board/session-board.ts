@@ -64,8 +64,8 @@ export class SessionBoard {
   readonly #projection: Projection
   readonly #taskCache = new Map<string, readonly BoardTask[]>()
   readonly #countSubmitted: (lab: string) => number
-  /** The labs and computers that have a submission. It's never saved, because it links progress to a name. */
-  readonly #submitters = new Set<string>()
+  /** The labs and computers that had no submission when they last reported. Saving it would link progress to a name. */
+  readonly #unsubmitted = new Set<string>()
   readonly #onRehearsalRemoved: () => void
   readonly #refreshTimer: ReturnType<typeof setInterval>
   #publishTimer: ReturnType<typeof setTimeout> | undefined
@@ -102,7 +102,7 @@ export class SessionBoard {
   record(key: string, work: LabWork, hasSubmitted = false): Omit<LabWorkReceipt, 'number'> {
     const { lab, passed, help } = work
     const passes = passedTable(this.#store, lab)
-    if (hasSubmitted) this.#submitters.add(`${lab} ${key}`)
+    if (hasSubmitted) this.#unsubmitted.delete(`${lab} ${key}`)
     if (work.submission !== undefined) this.#schedulePublish()
     // If an upload changed the anonymous progress, the time in the saved session would link the two.
     const isHeartbeat = work.isWatching === true && work.submission === undefined
@@ -114,6 +114,7 @@ export class SessionBoard {
         throw new RejectedRequestError(`The session is full (limit: ${maxComputers} computers).`)
       passes.set(key, [])
     }
+    if (!hasSubmitted) this.#unsubmitted.add(`${lab} ${key}`)
     // A heartbeat can wait for the next refresh.
     if (passed !== undefined || help !== undefined) this.#schedulePublish()
     this.#recordEffort(key, work)
@@ -261,7 +262,7 @@ export class SessionBoard {
     }))
     groups.sort((a, b) => b.people.length - a.people.length || a.id.localeCompare(b.id))
     const sentCode = this.#inbox.list(lab).map((row) => (isRemoved(this.#room, row.name) ? { ...row, name: '' } : row))
-    const waiting = people.filter(({ key, isOffline }) => !isOffline && !this.#submitters.has(`${lab} ${key}`))
+    const waiting = people.filter(({ key, isOffline }) => !isOffline && this.#unsubmitted.has(`${lab} ${key}`))
     return { lab, stops, groups, sentCode, submitted: this.#countSubmitted(lab), unsubmitted: waiting.length }
   }
 

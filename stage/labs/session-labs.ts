@@ -26,12 +26,13 @@ import {
   type LabWorkReceipt,
   type Volunteer,
 } from '../protocol/messages.ts'
-import type { Submission } from '../protocol/submissions.ts'
+import { identityChanges, type Submission, type SubmissionOutcome } from '../protocol/submissions.ts'
 import type { SessionSummary } from '../protocol/summary.ts'
 import type { Room } from '../session/room.ts'
 import { isRemoved, maxNameChars, sanitizeLine, RejectedRequestError } from '../http/parse-request.ts'
 import type { Store } from '../session/store.ts'
 import { SessionSubmissions, type ScoreSubmission } from '../submissions/session-submissions.ts'
+import type { SubmissionLog } from '../submissions/submission-log.ts'
 import { filesSchema } from '../submissions/submitted-files.ts'
 import { labsIn } from './workspace.ts'
 
@@ -59,7 +60,12 @@ export const labWorkSchema = v.object({
   files: v.exactOptional(v.record(v.string(), v.string())),
   plays: v.exactOptional(v.boolean()),
   submission: v.exactOptional(
-    v.object({ name: v.optional(v.string()), id: v.optional(v.string()), files: filesSchema }),
+    v.object({
+      name: v.optional(v.string()),
+      id: v.optional(v.string()),
+      change: v.optional(v.picklist(identityChanges)),
+      files: filesSchema,
+    }),
   ),
 }) satisfies v.GenericSchema<LabWork>
 
@@ -85,6 +91,7 @@ interface SessionLabsOptions extends BoardOptions {
   readonly compileSent?: CompileSubmission | undefined
   readonly arena?: ArenaRunner | undefined
   readonly scoreSubmission?: ScoreSubmission | undefined
+  readonly submissionLog?: SubmissionLog | undefined
 }
 
 /** Receives participants' lab work, and decides whose code the slides run. */
@@ -120,7 +127,7 @@ export class SessionLabs {
       store,
       (from) => this.#nameOf(from) || `number ${this.#computers.get(from)?.number ?? 0}`,
     )
-    this.#submissions = new SessionSubmissions(store, options.scoreSubmission)
+    this.#submissions = new SessionSubmissions(options.submissionLog, options.scoreSubmission)
     const countSubmitted = (lab: string): number => this.#submissions.countParticipants(lab)
     this.board = new SessionBoard({ ...options, countSubmitted }, room, store, () => this.#publish())
     room.watch(removedEntry, () => this.#publish())
@@ -151,7 +158,7 @@ export class SessionLabs {
       throw new RejectedRequestError(`Unknown lab "${lab}".\nThis session has these labs: ${labs.join(', ')}.`)
     if (plays === true && !this.arena.hasArena(lab)) throw new RejectedRequestError(`Lab ${lab} doesn't have an arena.`)
     const submitter = hash('sha256', `submissions ${from}`, 'base64url')
-    const stored = submission && { version: await this.#submit(submitter, work, submission) }
+    const stored = submission && (await this.#submit(submitter, work, submission))
     const receipt = files === undefined ? { number: 0 } : await this.#receiveFiles(work, files)
     const submitted = this.#submissions.status(submitter, mainLabOf(lab))
     const help = this.board.record(this.#keyOf('progress', from), work, Boolean(submitted?.receipts.length))
@@ -192,11 +199,11 @@ export class SessionLabs {
     return from === undefined ? undefined : this.#codeOf(lab).get(from)
   }
 
-  async #submit(submitter: string, work: LabWork, submission: Submission): Promise<number> {
+  async #submit(submitter: string, work: LabWork, submission: Submission): Promise<SubmissionOutcome> {
     const lab = mainLabOf(work.lab)
     if (work.simulated !== undefined) throw new RejectedRequestError("A rehearsal can't submit code.")
     if (!isGraded(this.#workspace, lab)) throw new RejectedRequestError(`Lab ${lab} isn't graded.`)
-    return await this.#submissions.add(submitter, lab, submission, work.name)
+    return await this.#submissions.add(submitter, lab, submission)
   }
 
   async #receiveFiles(work: LabWork, files: SubmittedFiles): Promise<LabWorkReceipt> {

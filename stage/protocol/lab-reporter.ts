@@ -4,12 +4,16 @@ import { labWorkPath, type LabWork, type LabWorkReceipt } from './messages.ts'
 
 export type CheckResult = Pick<LabWork, 'passed' | 'failure' | 'error'>
 export type HelpStatus = Pick<LabWorkReceipt, 'queuePosition' | 'isHelpOffered'>
+/** `from` is read for each request, so it can be a getter. */
 type Sender = Pick<LabWork, 'from' | 'lab' | 'simulated'>
 
 export interface ReporterStatus extends HelpStatus, Pick<LabWorkReceipt, 'submitted'> {
   /** Why the last report didn't get through. */
   readonly problem?: string | undefined
 }
+
+/** The request got no response, so the server may or may not have handled it. */
+export class NoResponseError extends Error {}
 
 export const reportIntervalMs = 5000
 const requestTimeoutMs = 15_000
@@ -54,7 +58,9 @@ export class LabReporter {
     const response = await this.#post({ ...this.#sender, ...work, isWatching: true })
     if (response?.status === 409) throw new Error(await response.text())
     if (!response?.ok)
-      throw new Error(`Couldn't reach the presenter at ${this.#url.host}. Check that you're on the same network.`)
+      throw new NoResponseError(
+        `Couldn't reach the presenter at ${this.#url.host}. Check that you're on the same network.`,
+      )
     const receipt = (await response.json()) as LabWorkReceipt
     const { queuePosition, isHelpOffered, submitted } = receipt
     this.#isInQueue = queuePosition !== undefined

@@ -3,7 +3,7 @@ import type { EntryName } from './entry-name.ts'
 import type { FailingTask, HelpRequest } from './lab-board.ts'
 import type { Question } from './question-kinds.ts'
 import type { BoardView, StageState } from './shared-views.ts'
-import type { Submission, Submitted } from './submissions.ts'
+import type { Submission, SubmissionOutcome, Submitted } from './submissions.ts'
 import type { DemoLinks } from './summary.ts'
 import type { Countdown, Hands, Votes } from './votes.ts'
 
@@ -337,7 +337,7 @@ export interface LabWork {
   readonly submission?: Submission
 }
 
-export interface LabWorkReceipt {
+export interface LabWorkReceipt extends SubmissionOutcome {
   /** See {@link Volunteer.number}. 0 if the request had no files. */
   readonly number: number
   /** The compile error, if the files have one. */
@@ -347,8 +347,6 @@ export interface LabWorkReceipt {
   readonly isHelpOffered?: boolean | undefined
   /** True if the session has no result from this computer, as after the presenter starts a new one. */
   readonly needsResult?: boolean
-  /** The version under which the request's submission is stored. */
-  readonly version?: number
   /** What this computer has submitted for the lab, or for the lab that a challenge belongs to. */
   readonly submitted?: Submitted | undefined
 }

@@ -33,7 +33,6 @@ const schemas = new Map<string, v.GenericSchema>([
   ['help', helpRowSchema],
   ['requirements', v.string()],
   ['sent', sentRowSchema],
-  ['scores', v.object({ points: v.number(), maxPoints: v.number(), tasksPassed: nonNegativeInteger })],
   ['projection', projectionSchema],
   ['code', v.object({ name: v.string(), className: v.string() })],
   ['arena', v.record(v.string(), v.string())],

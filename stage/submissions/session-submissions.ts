@@ -1,47 +1,41 @@
-import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { reportFailure } from '../../shared/contain.ts'
-import { RejectedRequestError, toSingleLine } from '../http/parse-request.ts'
-import { maxIdentityChars, type Score, type Submission, type Submitted } from '../protocol/submissions.ts'
-import type { Store } from '../session/store.ts'
-import { SubmissionLog, submissionsFileOf, type Participant, type Version } from './submission-log.ts'
+import { RejectedRequestError } from '../http/parse-request.ts'
+import type { Score, Submission, SubmissionOutcome, Submitted } from '../protocol/submissions.ts'
+import type { SubmissionLog, Submitter, Version } from './submission-log.ts'
 import { findFileProblem } from './submitted-files.ts'
 
 /** A problem says why this machine can't score the code, in words for the participant. */
 export type ScoreResult = { readonly score: Score } | { readonly problem: string }
 
-/** Grades untrusted code, so it must use a sandbox, and limit the time. */
-export type ScoreSubmission = (version: Pick<Version, 'lab' | 'files'>, signal: AbortSignal) => Promise<ScoreResult>
+export type ScoredVersion = Pick<Version, 'lab' | 'files' | 'submittedAt'>
 
-/** Keyed by {@link Version.digest}. */
-export const scoresTable = (store: Store): Map<string, Score> => store.table('scores')
+/** Grades untrusted code, so it must use a sandbox, and limit the time. Each start of a server asks for every version. */
+export type ScoreSubmission = (version: ScoredVersion, signal: AbortSignal) => Promise<ScoreResult>
 
 /** A job runs at low priority, but needs about 400 MB. */
 const maxScoringJobs = Math.min(availableParallelism(), 4)
 
+/** A problem may pass, as when the laptop slept, so we try once more without being asked. */
+export const retryDelayMs = 30_000
+
 /** Stores participants' submissions, and scores them in the background. Nothing here reaches another participant. */
 export class SessionSubmissions {
-  readonly #store: Store
-  readonly #scoreSubmission: ScoreSubmission | undefined
-  /** Undefined if the session isn't saved, or if its log can't be read. */
+  /** Undefined if the server doesn't save submissions, or can't read the saved ones. */
   readonly #log: SubmissionLog | undefined
-  /** The digests that this server has started to score, so a failure is only retried after a restart. */
-  readonly #attempted = new Set<string>()
-  readonly #problems = new Map<string, string>()
-  /** How long we've spent on each participant's code, in ms. */
-  readonly #scoringMs = new Map<Participant, number>()
+  readonly #scoreSubmission: ScoreSubmission | undefined
+  /** By {@link Version.digest}. A result is undefined while its job is running. */
+  readonly #results = new Map<string, ScoreResult | undefined>()
+  readonly #retried = new Set<string>()
+  /** How long we've spent on each submitter's code, in ms. */
+  readonly #scoringMs = new Map<Submitter, number>()
   readonly #ended = new AbortController()
-  /** Each participant gets one job at a time. */
-  readonly #beingScored = new Set<Participant>()
+  /** Each submitter gets one job at a time. */
+  readonly #beingScored = new Set<Submitter>()
 
-  constructor(store: Store, scoreSubmission: ScoreSubmission | undefined) {
-    this.#store = store
+  constructor(log: SubmissionLog | undefined, scoreSubmission: ScoreSubmission | undefined) {
+    this.#log = log
     this.#scoreSubmission = scoreSubmission
-    try {
-      this.#log = store.file === undefined ? undefined : new SubmissionLog(submissionsFileOf(store.file))
-    } catch (error) {
-      reportFailure("read this session's submissions, so it won't accept more", error)
-    }
     this.#startScoring()
   }
 
@@ -49,54 +43,41 @@ export class SessionSubmissions {
     this.#ended.abort()
   }
 
-  /** Resolves to the version's number once it's on the disk, and otherwise throws a {@link RejectedRequestError}. */
-  async add(computer: string, lab: string, submission: Submission, fallbackName = ''): Promise<number> {
+  /** Resolves with the version's number only once it's on the disk. A refusal is a {@link RejectedRequestError}. */
+  async add(computer: string, lab: string, sent: Submission): Promise<SubmissionOutcome> {
     const submittedAt = new Date().toISOString()
-    const log = this.#log
-    if (log === undefined) throw new RejectedRequestError("This session can't store submissions.")
-    const name = parseIdentity('name', submission.name ?? log.find(computer)?.name ?? fallbackName)
-    if (name === '') throw new RejectedRequestError('A submission needs your name.')
-    const id = parseIdentity('ID', submission.id ?? log.find(computer, name)?.id ?? '')
-    const problem = findFileProblem(lab, submission.files)
+    if (this.#log === undefined) throw new RejectedRequestError("This session can't store submissions.")
+    const problem = findFileProblem(lab, sent.files)
     if (problem !== undefined) throw new RejectedRequestError(problem)
-    try {
-      this.#saveSession()
-      const { version } = await log.add({ computer, name, id, lab, submittedAt, files: submission.files })
-      this.#startScoring()
-      return version
-    } catch (error) {
+    const stored = await this.#log.add({ computer, lab, submittedAt }, sent).catch((error: unknown) => {
       if (error instanceof RejectedRequestError) throw error
       reportFailure('store a submission', error)
       throw new RejectedRequestError("The presenter's computer couldn't store your code, so let the presenter know.")
-    }
+    })
+    if (stored === undefined) return { needsChange: true }
+    this.#scoreUnlessScored(stored.digest)
+    return { version: stored.version }
   }
 
   /** Returns undefined if the computer has never submitted anything. */
   status(computer: string, lab: string): Submitted | undefined {
-    const participant = this.#log?.find(computer)
-    if (participant === undefined) return undefined
-    const versions = participant.versions.filter((each) => each.lab === lab)
-    const receipts = versions.map(({ version, submittedAt, digest }) => ({
-      version,
-      submittedAt,
-      score: scoresTable(this.#store).get(digest),
-      problem: this.#problems.get(digest),
-    }))
-    return { name: participant.name, id: participant.id, receipts }
+    const submitter = this.#log?.latestOn(computer)
+    if (submitter === undefined) return undefined
+    const receipts = submitter.versions
+      .filter((each) => each.lab === lab)
+      .map(({ version, submittedAt, digest }) => ({ version, submittedAt, ...this.#results.get(digest) }))
+    return { name: submitter.name, id: submitter.id, receipts }
   }
 
+  /** One ID counts once, on any number of computers. */
   countParticipants(lab: string): number {
-    return this.#participants().filter(({ versions }) => versions.some((each) => each.lab === lab)).length
+    const submitters = this.#log?.submitters.filter(({ versions }) => versions.some((each) => each.lab === lab))
+    return new Set(submitters?.map((each) => each.id.toLowerCase() || each)).size
   }
 
-  /** A restart and a report find the submissions through the session's file, which only exists once it has a row. */
-  #saveSession(): void {
-    this.#store.table('last').set('submitter', this.#participants().length)
-    if (!existsSync(this.#store.file!)) throw this.#store.flush() ?? new Error("the session's file is missing")
-  }
-
-  #participants(): Participant[] {
-    return [...(this.#log?.participants.values() ?? [])]
+  #scoreUnlessScored(digest: string): void {
+    if ('problem' in (this.#results.get(digest) ?? {})) this.#results.delete(digest)
+    this.#startScoring()
   }
 
   #startScoring(): void {
@@ -107,38 +88,33 @@ export class SessionSubmissions {
     }
   }
 
-  /** Picks the participant who has used the least time, so that one's slow or many versions wait behind the others'. */
-  #findNextToScore(): [Participant, Version] | undefined {
-    const isWaiting = ({ digest }: Version): boolean =>
-      !this.#attempted.has(digest) && !scoresTable(this.#store).has(digest)
-    const usedMs = (participant: Participant): number => this.#scoringMs.get(participant) ?? 0
-    const [participant] = this.#participants()
+  /** Picks the submitter who has used the least time, so that one's slow or many versions wait behind the others'. */
+  #findNextToScore(): [Submitter, Version] | undefined {
+    const isWaiting = ({ digest }: Version): boolean => !this.#results.has(digest)
+    const usedMs = (submitter: Submitter): number => this.#scoringMs.get(submitter) ?? 0
+    const [submitter] = (this.#log?.submitters ?? [])
       .filter((each) => !this.#beingScored.has(each) && each.versions.some(isWaiting))
       .sort((a, b) => usedMs(a) - usedMs(b))
-    return participant && [participant, participant.versions.findLast(isWaiting)!]
+    return submitter && [submitter, submitter.versions.findLast(isWaiting)!]
   }
 
-  async #score(scoreSubmission: ScoreSubmission, participant: Participant, version: Version): Promise<void> {
+  async #score(scoreSubmission: ScoreSubmission, submitter: Submitter, version: Version): Promise<void> {
+    const { digest } = version
     const startedAt = performance.now()
-    this.#beingScored.add(participant)
-    this.#attempted.add(version.digest)
-    const result = await scoreSubmission(version, this.#ended.signal).catch((error: unknown) => ({ error }))
-    if (this.#ended.signal.aborted) return
-    if ('score' in result) scoresTable(this.#store).set(version.digest, result.score)
-    else if ('problem' in result) this.#problems.set(version.digest, result.problem)
-    else {
-      // The message may have a path on this computer.
-      reportFailure('score a submission', result.error)
-      this.#problems.set(version.digest, "The presenter's grader failed.")
+    this.#beingScored.add(submitter)
+    this.#results.set(digest, undefined)
+    const result = await scoreSubmission(version, this.#ended.signal).catch((error: unknown): ScoreResult => {
+      // The message may have a path on this computer, so only the presenter gets it.
+      if (!this.#ended.signal.aborted) reportFailure('score a submission', error)
+      return { problem: "The presenter's grader failed." }
+    })
+    this.#results.set(digest, result)
+    if ('problem' in result && !this.#retried.has(digest)) {
+      this.#retried.add(digest)
+      setTimeout(() => this.#scoreUnlessScored(digest), retryDelayMs).unref()
     }
-    this.#scoringMs.set(participant, (this.#scoringMs.get(participant) ?? 0) + performance.now() - startedAt)
-    this.#beingScored.delete(participant)
+    this.#scoringMs.set(submitter, (this.#scoringMs.get(submitter) ?? 0) + performance.now() - startedAt)
+    this.#beingScored.delete(submitter)
     this.#startScoring()
   }
-}
-
-function parseIdentity(field: string, text: string): string {
-  const line = toSingleLine(text).normalize()
-  if (line.length <= maxIdentityChars) return line
-  throw new RejectedRequestError(`Your ${field} has ${line.length} characters, but the limit is ${maxIdentityChars}.`)
 }

@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import type { NetworkModeration } from '../../../network/host/network.ts'
 import { listed, type Recovery } from '../../../network/host/recovery.ts'
 import { networkModerationEntry, recoveriesTable } from '../../../stage/protocol/network-messages.ts'
@@ -11,7 +11,6 @@ import { passedTable, removeSimulatedWork } from '../../../stage/board/tables.ts
 import { readBoardTasks } from '../../../stage/board/tasks.ts'
 import type { ShownSlide } from '../../../stage/session/slide-history.ts'
 import { Store } from '../../../stage/session/store.ts'
-import { submissionsFileOf } from '../../../stage/submissions/submission-log.ts'
 import type { Branding } from '../../../stage/protocol/summary.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { formatCount } from '../../shared/format.ts'
@@ -117,8 +116,6 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
           ? 'The votes and questions were simulated. The labs include only real participants.'
           : 'This was a rehearsal: all participants were simulated.'),
       simulated > 0 && `Excluded ${formatCount(simulated, 'simulated participants')} from a rehearsal.`,
-      existsSync(submissionsFileOf(file)) &&
-        'Participants submitted labs. “npx peerlab session report” saves their scores in a separate file.',
       store.skippedLines.length > 0 &&
         `Skipped ${formatCount(store.skippedLines.length, 'corrupt lines')} in the saved session.`,
     ].filter((note) => note !== false),

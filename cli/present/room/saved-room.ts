@@ -12,7 +12,7 @@ import { workspaceRoot } from '../../shared/project.ts'
 import { explainSystemError } from '../../shared/system-failure.ts'
 
 /** Long enough for a full-day workshop, but short enough that the next day's audience gets a new session. */
-const sessionTtlMs = 12 * 3_600_000
+export const sessionTtlMs = 12 * 3_600_000
 
 export const sessionsDir = join(workspaceRoot, '.peerlab', 'rooms')
 
@@ -46,8 +46,7 @@ export function openSession(
     err.line('Starting a new session and leaving that file unchanged.')
   }
   if (store === undefined || store.problem !== undefined) {
-    const began = new Date().toISOString().replaceAll(':', '-')
-    const newStore = new Store(join(sessionsDir, began + fileSuffix(port, shows)), onSaveError)
+    const newStore = new Store(join(sessionsDir, toFileTime(new Date()) + fileSuffix(port, shows)), onSaveError)
     newStore.useSlides(slides, branding)
     return newStore
   }
@@ -80,7 +79,6 @@ export function markPresented({ file }: Store): void {
 
 /** Whether a plan has a session to resume on this port that's more recent than the whole course's. */
 export function wasPresentedLast(port: number, plan: string): boolean {
-  const changedAtMs = (file: string | undefined): number => (file === undefined ? 0 : statSync(file).mtimeMs)
   return changedAtMs(latestSession(port, plan)) > changedAtMs(latestSession(port))
 }
 
@@ -89,17 +87,24 @@ function latestSession(port: number, shows?: string): string | undefined {
   const file = sessionFiles().findLast((name) => name.endsWith(fileSuffix(port, shows)))
   if (file === undefined) return undefined
   const path = join(sessionsDir, file)
-  const { mtimeMs = 0 } = statSync(path, { throwIfNoEntry: false }) ?? {}
-  return Date.now() - mtimeMs < sessionTtlMs ? path : undefined
+  return Date.now() - changedAtMs(path) < sessionTtlMs ? path : undefined
 }
+
+/** Returns 0 if there's no such file. */
+export function changedAtMs(path: string | undefined): number {
+  return path === undefined ? 0 : (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0)
+}
+
+/** Every saved file's name starts with a time in this form. */
+export const toFileTime = (time: Date): string => time.toISOString().replaceAll(':', '-')
 
 const fileSuffix = (port: number, shows = 'course'): string => `-${port}-${shows}.jsonl`
 
-/** Lists the session files, oldest first. */
-export function sessionFiles(folder = sessionsDir): readonly string[] {
+/** Lists the session files, or those of another type, oldest first. */
+export function sessionFiles(folder = sessionsDir, extension = '.jsonl'): readonly string[] {
   try {
     return namesIn(folder)
-      .filter((name) => name.endsWith('.jsonl'))
+      .filter((name) => name.endsWith(extension))
       .sort()
   } catch {
     return []

@@ -1,28 +1,30 @@
-import { zipSync } from 'fflate'
+import { headlineText } from '../../../course/failures/headline.ts'
+import { safeLine } from '../../../shared/safe-text.ts'
 import type { Score } from '../../../stage/protocol/submissions.ts'
-import type { ScoreResult } from '../../../stage/submissions/session-submissions.ts'
-import type { Version } from '../../../stage/submissions/submission-log.ts'
-import { sandboxed } from '../../class/submission-grader.ts'
+import type { ScoredVersion, ScoreResult } from '../../../stage/submissions/session-submissions.ts'
 import { readLabSubmissions } from '../../class/submissions/read-lab-submissions.ts'
 import { GradingInterrupted } from '../../grading/grader.ts'
 import { CompilerUnavailable } from '../../grading/lab-program.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
+import { atRevision, revisionsOf } from '../../grading/lab/revisions.ts'
 import { languageNames } from '../../grading/languages/language.ts'
-import { describeFailure, passedTasks, type LabReport } from '../../grading/report.ts'
+import { describeFailure, passedTasks, type LabReport, type TaskReport } from '../../grading/report.ts'
 import type { PublicTests } from '../../grading/submission/choose-work.ts'
 import { unpackArchive } from '../../grading/submission/entries.ts'
 import { endSentence } from '../../shared/format.ts'
-import { archiveEntries } from './submissions-download.ts'
+import { cachedGrader } from './cached-grader.ts'
+import { packVersion } from './pack-version.ts'
 
-const grader = sandboxed()
+const maxFailureChars = 400
+const grader = cachedGrader()
 /** The parent stops us by ending this process. */
 const { signal } = new AbortController()
 
-/** Reads and grades one version as `class grade --anyway` does without a key, so that both give it the same score. */
-export async function scoreSubmission({ lab, files }: Pick<Version, 'lab' | 'files'>): Promise<ScoreResult> {
+/** Reads and grades one version as the report does without a key, so that the report finds its result in the cache. */
+export async function scoreSubmission({ lab, files, submittedAt }: ScoredVersion): Promise<ScoreResult> {
   const name = 'submission'
-  const manifest = findManifest(lab)
-  const root = await unpackArchive(name, zipSync(Object.fromEntries(archiveEntries(files)), { level: 0 }))
+  const manifest = atRevision(findManifest(lab), revisionsOf())
+  const root = await unpackArchive(name, packVersion(files, submittedAt))
   const publicTests: PublicTests = async (candidateLab, candidate) => {
     const labSubmission = { submission: name, lab: candidateLab.id, files: candidate }
     return passedTasks(await grader.grade({ manifest: candidateLab, labSubmission, signal }))
@@ -44,6 +46,13 @@ function toScore(report: LabReport): Score {
     maxPoints: report.max,
     tasksPassed: passedTasks(report).length,
     medal: report.challenge?.medal,
-    failure: failed && `${failed.id}: ${describeFailure(failed)}`,
+    failure: failed && `The task “${failed.title}” fails: ${describeCause(failed)}`,
   }
+}
+
+function describeCause(task: TaskReport): string {
+  if (task.diagram !== undefined) return safeLine(headlineText(task.diagram), maxFailureChars)
+  const { expected } = task.details?.explanation ?? {}
+  const happened = endSentence(describeFailure(task))
+  return expected === undefined ? happened : `The check expected ${safeLine(expected)}, but ${happened}`
 }

@@ -6,7 +6,7 @@ import type { ScoreResult, ScoreSubmission } from '../../../stage/submissions/se
 import { killGroup, spawnGroup } from '../../grading/sandbox/process-group.ts'
 
 const scriptPath = fileURLToPath(new URL('scorer-process.ts', import.meta.url))
-/** Everyone else is waiting, so slower code is left to `class grade`. */
+/** Everyone else is waiting, so slower code is left to the report. */
 const scoringTimeoutMs = 180_000
 /** Gives a process time to delete its temporary files. */
 const exitTimeoutMs = 2000
@@ -24,12 +24,12 @@ export class Scorer {
     this.#timeoutMs = timeoutMs
   }
 
-  readonly score: ScoreSubmission = async ({ lab, files }, signal) => {
+  readonly score: ScoreSubmission = async ({ lab, files, submittedAt }, signal) => {
     const reused = this.#idle.pop()
     const child = reused?.connected === true ? reused : this.#start()
     const timeout = AbortSignal.timeout(this.#timeoutMs)
     try {
-      const response = await request(child, { lab, files }, AbortSignal.any([signal, timeout]))
+      const response = await request(child, { lab, files, submittedAt }, AbortSignal.any([signal, timeout]))
       if ('error' in response) throw new Error(response.error)
       this.#idle.push(child)
       return response

@@ -17,7 +17,8 @@ import { offerLecture } from './offer-lecture.ts'
 import { brandingOf, loadPresentation, type Presentation } from '../plan/presentation.ts'
 import { warnAboutPlan } from '../plan/show-plan.ts'
 // Ctrl+C also ends the esbuild process with which an installed package loads modules, so we can't import this later.
-import { reportOnStop } from '../room/report-room.ts'
+import { mentionSubmissions, reportOnStop } from '../room/report-room.ts'
+import { WorkshopRecorder } from '../room/record-workshop.ts'
 import { markPresented, openSession, wasPresentedLast } from '../room/saved-room.ts'
 import { servedWorkspace } from './running-server.ts'
 import { withStageServer } from './serve-stage.ts'
@@ -110,10 +111,17 @@ async function present(context: Context, request: PresentRequest): Promise<void>
   const sessions = new Set<Store>()
   /** Returning to a presentation continues its session from memory, because the file may lack some votes. */
   const opened = new Map<string | undefined, Store>()
+  const recorder = new WorkshopRecorder(context, {
+    port,
+    isShared: shared !== undefined,
+    hasAnswers: answers,
+    startsNew: request.newSession === true,
+  })
   const withStore = (shown: Presentation): Presented => ({
     shows: shown.shows,
     page: shown.page,
     handout: shared && handoutOf(context, shown, port, siteUrl),
+    submissions: (session, isNew) => recorder.start(shown, session, isNew),
     store(isNew) {
       const { shows, slides, plan: shownPlan } = shown
       const session =
@@ -165,6 +173,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
     ).finally(() => sessions.forEach((session) => session.flush()))
     // A session that wasn't shared needs no report, but its presenter still has to learn that it couldn't be saved.
     const reported = [...sessions].filter((session) => shared !== undefined || session.flush() !== undefined)
+    if (shared !== undefined) for (const each of recorder.workshops) mentionSubmissions(context, each)
     await reportOnStop(context, reported)
   } finally {
     signals.dispose()

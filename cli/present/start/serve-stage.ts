@@ -38,6 +38,7 @@ export type ServeOptions = Pick<
   | 'shared'
   | 'siteUrl'
   | 'store'
+  | 'submissions'
   | 'scenario'
   | 'offeredPlans'
   | 'resumedPlan'

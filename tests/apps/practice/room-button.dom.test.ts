@@ -131,15 +131,46 @@ test('a submission asks for the name once, and shows the receipt and then the sc
   expect(form.text(), 'also during an outage').toContain('Score: 40 of 100 points.')
 })
 
-test.each([
-  ['is unreachable', false],
-  ['ignores submissions', true],
-])('a server that %s gives no receipt, so the form offers a download', async (_, isUp) => {
-  const { page, server } = await open()
-  server.isUp = isUp
+test('a server that ignores submissions gives no receipt, so the form offers a download', async () => {
+  const { page } = await open()
   await page.get('.submit-form').trigger('submit')
   await settle()
   expect(page.get('.submit-form [role=alert]').text()).toMatch(/^Not submitted\..*download your code/)
+})
+
+test('a submission without a response is sent again once the server answers, and then has only its receipt', async () => {
+  const { page, requests, server } = await open()
+  server.isUp = false
+  await page.get('.submit-form').trigger('submit')
+  await settle()
+  expect(page.get('.submit-form [role=alert]').text()).toMatch(/^No receipt yet\..*download your code/)
+  Object.assign(server, { isUp: true, receipt: { version: 1, ...receiptWith() } })
+  await pass(10_000)
+  expect(requests.filter(({ submission }) => submission)).toHaveLength(1)
+  expect([page.find('[role=alert]').exists(), page.text()]).toEqual([false, expect.stringContaining('Version 1')])
+})
+
+test.each([
+  ['correction', 's1'],
+  ['someone-else', ''],
+])('Change asks who is there, and a new name for a %s goes with the ID "%s"', async (change, id) => {
+  const { page, requests, server } = await open()
+  server.receipt = { version: 1, submitted: { name: 'Ada', id: 's1', receipts: [] } }
+  await pass(5000)
+  await click(page, strings.submit.edit)
+  await click(page, strings.submit.changes[change])
+  await page.get('.submit-form [name=name]').setValue('Bob')
+  await page.get('.submit-form').trigger('submit')
+  await settle()
+  expect(requests.at(-1)).toEqual({ submission: { name: 'Bob', id, change, files: { alpha: files } } })
+})
+
+test('a tab takes the ID that another tab, or the same host on another port, has saved', async () => {
+  await open()
+  const post = vi.spyOn(globalThis, 'fetch')
+  document.cookie = 'peerlab.room.from=other; path=/practice'
+  await pass(5000)
+  expect(JSON.parse(post.mock.lastCall[1].body).from).toBe('other')
 })
 
 test('says when the code passes more tasks than any submitted version', async () => {

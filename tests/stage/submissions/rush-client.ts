@@ -12,7 +12,6 @@ import {
   type ServerMessage,
   type SlidePosition,
 } from '../../../stage/protocol/messages.ts'
-import { submissionsFileOf } from '../../../stage/submissions/submission-log.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 
@@ -34,7 +33,7 @@ export async function startServer(options: ServerOptions) {
   const program = join(import.meta.dirname, 'rush-server.ts')
   const node = [process.execPath, program, JSON.stringify({ ...options, port, key })]
   const isFull = options.disk === 'full'
-  const [command, ...args] = isFull ? [...limitFileSize(submissionsFileOf(options.sessionFile)), ...node] : node
+  const [command, ...args] = isFull ? [...limitFileSize(`${options.sessionFile}.submissions`), ...node] : node
   const child = spawn(command!, args, {
     // The limit would also apply to the compile cache, which other tests share, and to a redirected stderr.
     env: { ...process.env, PEERLAB_WORKSPACE: options.workspace, ...(isFull && { NODE_DISABLE_COMPILE_CACHE: '1' }) },

@@ -4,6 +4,7 @@ import { open, type FileHandle } from 'node:fs/promises'
 import { Scorer } from '../../../cli/present/scoring/scorer.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { StageServer } from '../../../stage/stage-server.ts'
+import { SubmissionLog } from '../../../stage/submissions/submission-log.ts'
 import type { ServerOptions } from './rush-client.ts'
 
 const { workspace, sessionFile, scorer, disk, port, key } = JSON.parse(process.argv[2]!) as ServerOptions & {
@@ -39,6 +40,7 @@ const server = new StageServer({
   bundleSent: unused,
   scoreSubmission: scorer === 'sandbox' ? sandbox.score : block('scoring'),
   store: () => new Store(sessionFile),
+  submissions: () => new SubmissionLog(`${sessionFile}.submissions`),
   workspace,
   port,
   entry: 'slides.md',

@@ -1,12 +1,8 @@
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { strFromU8, unzipSync } from 'fflate'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { parse } from 'yaml'
-import { gradescopeFile } from '../../../cli/class/submissions/platform-names.ts'
-import { packSubmissions, participantId } from '../../../cli/present/scoring/submissions-download.ts'
 import { workspaceRoot } from '../../../cli/shared/project.ts'
-import { SubmissionLog, submissionsFileOf } from '../../../stage/submissions/submission-log.ts'
+import { SubmissionLog } from '../../../stage/submissions/submission-log.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 import { startServer, type Server, type ServerOptions } from './rush-client.ts'
 
@@ -41,19 +37,6 @@ describe.skipIf(process.platform === 'win32')('200 participants who submit while
     expect(distinct(stored)).toEqual(distinct(promised))
   })
 
-  it('puts exactly the files and time of every receipt in the download', () => {
-    const { [gradescopeFile]: yaml, ...files } = unzipSync(packSubmissions(rush.participants))
-    const metadata = parse(strFromU8(yaml!)) as Record<string, { ':created_at': string }>
-    const packed = Object.entries(files).map(([path, bytes]) => {
-      return [path, strFromU8(bytes), metadata[path.split('/')[0]!]![':created_at']]
-    })
-    const owners = new Map(rush.participants.map((participant) => [participant.id, participantId(participant)]))
-    const promised = rush.receipts.map(({ id, version, text, submittedAt }) => {
-      return [`${owners.get(id)}_${lab}_v${version}/${lab}/gossip.ts`, text, submittedAt]
-    })
-    expect(distinct(packed)).toEqual(distinct(promised))
-  })
-
   it('sends no receipt before the disk has synced', () => {
     expect(rush.stalled.filter(({ outcome }) => outcome !== undefined)).toEqual([])
   })
@@ -76,7 +59,7 @@ describe.skipIf(process.platform === 'win32')('200 participants who submit while
 
 async function runRush() {
   const sessionFile = join(createTempDir(), 'session.jsonl')
-  const logFile = submissionsFileOf(sessionFile)
+  const logFile = `${sessionFile}.submissions`
   const receipts: { id: string; name: string; version: number; submittedAt: string; text: string }[] = []
   const slides = { sent: 0, seen: [] as number[] }
 
@@ -141,7 +124,7 @@ async function runRush() {
   appendFileSync(logFile, '{"computer":"')
   await runUntilKilled('healthy', receiptsPerCrash)
   await runUntilKilled('healthy')
-  return { receipts, slides, stalled, full, participants: [...new SubmissionLog(logFile).participants.values()] }
+  return { receipts, slides, stalled, full, participants: new SubmissionLog(logFile).submitters }
 }
 
 const filesOf = (text: string) => ({ [lab]: { 'gossip.ts': text } })

@@ -3,8 +3,10 @@ import { join } from 'node:path'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { labBoardsEntry } from '../../../stage/protocol/lab-board.ts'
 import { labWorkPath } from '../../../stage/protocol/messages.ts'
+import { describeImprovement } from '../../../stage/protocol/submissions.ts'
 import { Store } from '../../../stage/session/store.ts'
-import { storageLimits, SubmissionLog, submissionsFileOf } from '../../../stage/submissions/submission-log.ts'
+import { retryDelayMs, SessionSubmissions } from '../../../stage/submissions/session-submissions.ts'
+import { storageLimits, SubmissionLog } from '../../../stage/submissions/submission-log.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
 import { openRoom, type RoomOptions } from '../support/room.ts'
 
@@ -19,14 +21,16 @@ let sessionFile: string
 let logFile: string
 beforeEach(() => {
   sessionFile = join(createTempDir(), 'session.jsonl')
-  logFile = submissionsFileOf(sessionFile)
+  logFile = `${sessionFile}.submissions`
   vi.setSystemTime(timeAt(0))
   return () => vi.useRealTimers()
 })
 
+const submissions = () => new SubmissionLog(logFile)
+
 async function open(options: RoomOptions = {}) {
   const labs = ['00-hello', lab, `${lab}-challenge`]
-  const room = await openRoom({ labs, store: () => new Store(sessionFile), ...options })
+  const room = await openRoom({ labs, store: () => new Store(sessionFile), submissions, ...options })
   onTestFinished(() => room.close().catch(() => {}))
   /** Resolves to the receipt, or to the reason for a refusal. */
   const post = async (work: object) => {
@@ -39,7 +43,7 @@ async function open(options: RoomOptions = {}) {
 }
 
 const stored = () =>
-  Array.from(new SubmissionLog(logFile).participants.values(), ({ name, id, versions }) => [
+  submissions().submitters.map(({ name, id, versions }) => [
     name,
     id,
     ...versions.map(({ files }) => files[lab]['gossip.ts']),
@@ -80,15 +84,64 @@ test("claiming someone's name and ID neither reveals nor changes their work", as
   ])
 })
 
-test('on a shared computer, another name is another participant, but a new ID is a correction', async () => {
+test.each([
+  [{ name: 'Bob' }, 'correction', [['Bob', 's1', '40', '10']]],
+  [{ id: 's2' }, 'correction', [['Ada', 's2', '40', '10']]],
+  [
+    { name: 'Bob' },
+    'someone-else',
+    [
+      ['Ada', 's1', '40'],
+      ['Bob', '', '10'],
+    ],
+  ],
+  [
+    { name: 'Ada', id: 's2' },
+    'someone-else',
+    [
+      ['Ada', 's1', '40'],
+      ['Ada', 's2', '10'],
+    ],
+  ],
+  [
+    { name: 'Bob', id: 's1' },
+    'someone-else',
+    [
+      ['Ada', 's1', '40'],
+      ['Bob', 's1', '10'],
+    ],
+  ],
+])('%j is stored only with an answer, such as %s, which is safe to repeat', async (identity, change, expected) => {
   const { submit } = await open()
-  await submit('one', '40', { name: 'ada', id: 'typo' })
-  await submit('one', '10', { name: 'Bob' })
-  expect(await submit('one', '40', { name: 'Ada', id: 's1' })).toMatchObject({ version: 1 })
-  expect(stored()).toEqual([
-    ['Ada', 's1', '40'],
-    ['Bob', '', '10'],
-  ])
+  await submit('one', '40', { name: 'Ada', id: 's1' })
+  expect(await submit('one', '10', identity)).toMatchObject({ needsChange: true })
+  expect(stored()).toEqual([['Ada', 's1', '40']])
+  await submit('one', '10', { ...identity, change })
+  await submit('one', '10', { ...identity, change })
+  expect(stored()).toEqual(expected)
+})
+
+test('someone else with the same name on the same computer has to give an ID', async () => {
+  const { submit } = await open()
+  await submit('one', '40')
+  expect(await submit('one', '10', { name: 'Ada', change: 'someone-else' })).toContain('add your ID')
+  expect(stored()).toEqual([['Ada', '', '40']])
+})
+
+test("the projector's nickname is never the graded name", async () => {
+  const { post } = await open()
+  const submission = { files: filesOf('1') }
+  expect(await post({ from: 'one', name: 'Nick', submission })).toBe('A submission needs your name.')
+})
+
+test("after a restart, the board doesn't count a submitter's terminal among those who haven't submitted", async () => {
+  const first = await open()
+  await first.post({ from: 'one', passed: [] })
+  await first.submit('one', '10', { name: 'Ada', id: 's1' })
+  await first.submit('two', '10', { name: 'Ada', id: 'S1' })
+  await first.room.close()
+  const presenter = await (await open()).room.presenter()
+  expect(presenter.state.get(labBoardsEntry)).toMatchObject([{ submitted: 1, unsubmitted: 0 }])
 })
 
 test('the board counts the participants, and no window or slide gets a name or the code', async () => {
@@ -151,10 +204,10 @@ test("refuses an ungraded lab, and a rehearsal's way into a session that isn't s
 test.each([
   ['computer', 'versions', 2, 'one'],
   ['computer', 'files', 2, 'one'],
-  ['computer', 'bytes', 400, 'one'],
-  ['session', 'versions', 2, 'two'],
-  ['session', 'files', 2, 'two'],
-  ['session', 'bytes', 400, 'two'],
+  ['computer', 'bytes', 450, 'one'],
+  ['workshop', 'versions', 2, 'two'],
+  ['workshop', 'files', 2, 'two'],
+  ['workshop', 'bytes', 450, 'two'],
 ])("a %s's limit on %s refuses new code, but not a repeat", async (scope, unit, limit, from) => {
   const before = storageLimits[scope][unit]
   storageLimits[scope][unit] = limit
@@ -162,7 +215,9 @@ test.each([
   const { submit } = await open()
   await submit('one', '10')
   await submit('one', '20')
-  expect(await submit(from, '30', { name: 'Bob' })).toContain(`This ${scope} has reached its limit`)
+  expect(await submit(from, '30', { name: 'Bob', change: 'someone-else' })).toContain(
+    `This ${scope} has reached its limit`,
+  )
   expect(await submit('one', '10')).toMatchObject({ version: 1 })
   expect(stored()).toEqual([['Ada', '', '10', '20']])
 })
@@ -184,9 +239,10 @@ test('a log that was deleted is written again whole', async () => {
   expect(stored()).toEqual([['Ada', '', '10', '20']])
 })
 
-test('a restart keeps the receipts and scores, skips a torn line, and scores the rest', async () => {
+test('a restart keeps the receipts, skips a torn line, and scores every version with its own checks', async () => {
   const first = await open({
-    scoreSubmission: (version) => (version.version === 1 ? scoreSubmission(version) : new Promise(() => {})),
+    scoreSubmission: (version) =>
+      version.version === 1 ? Promise.resolve({ score: scoreOf(0) }) : new Promise(() => {}),
   })
   await first.submit('one', '10')
   await first.submit('one', '20')
@@ -196,7 +252,7 @@ test('a restart keeps the receipts and scores, skips a torn line, and scores the
   const { submit, status } = await open({ scoreSubmission: scorer })
   await submit('one', '30')
   expect((await status('one')).receipts.map(({ score }) => score.points)).toEqual([10, 20, 30])
-  expect(scorer.mock.calls.map(([{ version }]) => version)).toEqual([2, 3])
+  expect(scorer.mock.calls.map(([{ version }]) => version)).toEqual([2, 1, 3])
   expect(stored()).toEqual([['Ada', '', '10', '20', '30']])
 })
 
@@ -207,6 +263,26 @@ test("a grader's failure gives no score, and its message stays with the presente
   expect((await status('one')).receipts).toEqual([
     { version: 1, submittedAt: timeAt(0), problem: "The presenter's grader failed." },
   ])
+})
+
+test('scoring that failed is tried once more after a while, and whenever the code is submitted again', async () => {
+  vi.useRealTimers().useFakeTimers({ toFake: ['setTimeout'] })
+  const scorer = vi.fn<typeof scoreSubmission>().mockResolvedValue({ problem: 'Asleep.' })
+  const session = new SessionSubmissions(submissions(), scorer)
+  const submit = () => session.add('one', lab, { name: 'Ada', files: filesOf('10') })
+  await submit()
+  await vi.advanceTimersByTimeAsync(10 * retryDelayMs)
+  expect(scorer).toHaveBeenCalledTimes(2)
+  scorer.mockImplementation(scoreSubmission)
+  await submit()
+  await vi.advanceTimersByTimeAsync(0)
+  expect(session.status('one', lab).receipts).toMatchObject([{ score: scoreOf(10) }])
+})
+
+test("a version that can't be scored doesn't hide the reminder to submit again, but one that's waiting does", () => {
+  const scored = { score: scoreOf(20) }
+  expect(describeImprovement(6, [{ problem: 'No Go.' }, scored])).toContain('6 instead of 2')
+  expect(describeImprovement(6, [{}, scored])).toBeUndefined()
 })
 
 test("one participant's many versions wait behind another's first", async () => {
@@ -221,13 +297,21 @@ test("one participant's many versions wait behind another's first", async () => 
   expect(running.slice(0, 2).map(({ files }) => files)).toEqual([filesOf('1'), filesOf('99')])
 })
 
-test('opens a log in format 1, and leaves a newer one alone', async () => {
-  const entry = { computer: 'c', name: 'Ada', id: 's1', lab, submittedAt: timeAt(0), files: filesOf('10') }
-  writeFileSync(logFile, `{"peerlab":"submissions","version":1}\n${JSON.stringify(entry)}\n`)
-  expect(stored()).toEqual([['Ada', 's1', '10']])
-  const newer = '{"peerlab":"submissions","version":2}\n'
-  writeFileSync(logFile, newer)
-  silenceErrors()
-  expect(await (await open()).submit('one', '20')).toBe("This session can't store submissions.")
-  expect(readFileSync(logFile, 'utf8')).toBe(newer)
+test('format 1 keeps every version, and another name or another ID is another person', () => {
+  const lines = [
+    ['Ada', '', '10'],
+    ['ada', 's1', '20'],
+    ['Ada', 's2', '30'],
+    ['Bob', 's2', '40'],
+    ['Ada', 's1', '50'],
+  ].map(([name, id, code]) => ({ computer: 'c', name, id, lab, submittedAt: timeAt(0), files: filesOf(code) }))
+  writeFileSync(
+    logFile,
+    [{ peerlab: 'submissions', version: 1 }, ...lines].map((each) => JSON.stringify(each)).join('\n'),
+  )
+  expect(stored()).toEqual([
+    ['Ada', 's1', '10', '20', '50'],
+    ['Ada', 's2', '30'],
+    ['Bob', 's2', '40'],
+  ])
 })

@@ -4,6 +4,8 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { presentSlides } from '../../../../cli/present/start/present-slides.ts'
 import { withStageServer, type ServeOptions } from '../../../../cli/present/start/serve-stage.ts'
 import { sessionsDir } from '../../../../cli/present/room/saved-room.ts'
+import { listWorkshops, plannedLabs } from '../../../../cli/present/room/workshops.ts'
+import { writeAtomically } from '../../../../shared/write-atomically.ts'
 import { Store } from '../../../../stage/session/store.ts'
 import { SessionSubmissions } from '../../../../stage/submissions/session-submissions.ts'
 import { unusedPort } from '../../support/ports.ts'
@@ -104,16 +106,45 @@ test("a report that can't be written leaves the earlier one whole", async () => 
   expect([...filesOf('.html'), ...filesOf('.csv')]).toEqual(earlier)
 })
 
-test("the report says that there are submissions, but leaves out participants' names", async () => {
-  await present(async (open) => {
-    const store = open(false)
-    vote(store, 1)
-    const files = { '03-gossip': { 'gossip.ts': '' } }
-    await new SessionSubmissions(store, undefined).add('computer', '03-gossip', { name: 'Ann', files })
+/** Starts a server to which one person submits, and returns the names in its workshop, and what it printed. */
+async function submitTo(request: object, name: string) {
+  let names: string[] = []
+  vi.mocked(withStageServer).mockImplementation(async (_, { store, submissions }: ServeOptions) => {
+    const session = store!(false)
+    vote(session, 1)
+    const log = submissions!(session, false)!
+    await new SessionSubmissions(log, undefined).add(name, '03-gossip', { name, files })
+    names = log.submitters.map((each) => each.name)
   })
+  const files = { '03-gossip': { 'gossip.ts': '' } }
+  const context = terminal()
+  const port = String(await unusedPort())
+  await presentSlides(context, { module: 'gossip', port, open: false, share: true, ...request })
+  return { names, out: context.captured.out }
+}
+
+test("stopping says how to grade the submissions, and its report leaves out participants' names", async () => {
+  expect((await submitTo({}, 'Ann')).out).toContain('To grade them, run: npx peerlab session report 20')
   expect(reportedVotes()).toEqual([1])
-  expect(filesOf('.html').join()).toContain('Participants submitted labs.')
   expect([...filesOf('.html'), ...filesOf('.csv')].join()).not.toContain('Ann')
+})
+
+test('a restart with another deck and port keeps the submissions, until --new-session or 12 idle hours', async () => {
+  await submitTo({}, 'Ann')
+  expect((await submitTo({ module: undefined, plan: 'workshop' }, 'Bob')).names).toEqual(['Ann', 'Bob'])
+  await submitTo({ newSession: true }, 'Cy')
+  expect((await submitTo({ module: 'nat' }, 'Dee')).names).toEqual(['Cy', 'Dee'])
+  vi.setSystemTime(Date.now() + 13 * 3_600_000)
+  onTestFinished(() => void vi.useRealTimers())
+  expect((await submitTo({}, 'Eve')).names).toEqual(['Eve'])
+  expect(listWorkshops().map(plannedLabs)).toEqual([['03-gossip'], [], []])
+})
+
+test('a log from a newer version is left alone, and new submissions go to another', async () => {
+  const newer = '{"peerlab":"submissions","version":3}\n'
+  writeAtomically(`${sessionsDir}/2020-01-01T10-00-00.000Z-3030.submissions`, newer)
+  expect((await submitTo({}, 'Ann')).names).toEqual(['Ann'])
+  expect(filesOf('.submissions')[0]).toBe(newer)
 })
 
 test('the report needs no import after Ctrl+C, which also ends the esbuild that loads an installed package', async () => {
