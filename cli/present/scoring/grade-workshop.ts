@@ -51,7 +51,7 @@ export async function gradeWorkshop(
     ...labs,
     ...(key !== undefined && { key }),
     // A class would stay at the revisions of its first run, but the receipts don't.
-    revision: revisions.join(),
+    ...(revisions.length > 0 && { revision: revisions.join() }),
     timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
     // Otherwise, one version that's only commented-out code would withhold its owner's grade.
     anyway: true,
