@@ -80,10 +80,15 @@ test('all windows follow the projector, and a window that joins late syncs witho
 
 test("the key's link gets the presenter's page when it's clicked on another site", async () => {
   const page = await browser.newPage()
+  page.setDefaultTimeout(60_000)
   await page.setContent(`<a href="http://localhost:${port}/?key=${key}#/presenter">Remote</a>`)
-  const [request] = await Promise.all([page.waitForRequest(/\?signed-in=/), page.click('a')])
+  // The audience's page loads first, and reaches the same final URL before the presenter's page replaces it. Chromium
+  // can ignore a close during that navigation, so wait for it to commit.
+  const signedIn = /\?signed-in=/
+  const [request] = await Promise.all([page.waitForRequest(signedIn), page.waitForURL(signedIn), page.click('a')])
   expect((await request.headerValue('cookie'))?.split('; ')).toContain(`peerlab-${port}=${key}`)
   await page.waitForURL(`http://localhost:${port}/#/presenter/${deck}/*`)
+  await eventually(() => page.locator('.slidev-note').first().innerText()).toMatch(/\w{3}/)
   await page.close()
 })
 
