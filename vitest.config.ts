@@ -8,7 +8,7 @@ import { parseCLI, type InlineConfig } from 'vitest/node'
 import { assertTestableRoot } from './cli/vitest/check-root.ts'
 import { selectsLabs } from './cli/vitest/lab-filters.ts'
 import { ProgressReporter } from './tests/support/progress-reporter.ts'
-import { domProject, isolatedProject, nodeProject, publishedOptions } from './tests/support/projects.ts'
+import { domProject, endToEndSetup, isolatedProject, nodeProject, publishedOptions } from './tests/support/projects.ts'
 import { releaseParts } from './tests/support/release-parts.ts'
 import { EndToEndFirstSequencer } from './tests/support/sequencer.ts'
 
@@ -25,6 +25,7 @@ const otherSuites = ['tests/{languages,new-module}/**']
 
 const endToEnd: InlineConfig = {
   testTimeout: 15 * 60_000,
+  setupFiles: endToEndSetup,
   // CI's summary has only the assertion's message, which by default shortens a value to `[ Array(1) ]`.
   chaiConfig: { truncateThreshold: 400 },
   // This builds the site, but only if a test asks for it.

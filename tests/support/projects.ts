@@ -42,6 +42,9 @@ export function isolatedProject(options: InlineConfig): Project {
   return nodeProject({ isolate: true, setupFiles: nodeSetup, experimental: { viteModuleRunner: false }, ...options })
 }
 
+/** Shortens the timeouts of the files that drive a browser. */
+export const endToEndSetup = [...sharedProcessSetup, 'tests/support/browser-timeout.ts']
+
 /** Also compares each file's results with the table in docs/published-results.md. */
 export const publishedOptions: InlineConfig = {
   testTimeout: 600_000,

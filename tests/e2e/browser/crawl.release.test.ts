@@ -58,7 +58,7 @@ test('every internal link opens a page with content, no error text, and no conso
   expect(problems).toEqual([])
   const reached = ['playground/', 'read/15-futures/', 'read/manual/install/', 'practice/#03-gossip', 'api/']
   expect([...queue.keys()]).toEqual(expect.arrayContaining(reached.map((path) => root + path)))
-})
+}, 900_000)
 
 test('each kind of page opens on a host that removes trailing slashes and .html', async () => {
   const { root, page, consoleErrors } = await visit({ cleanUrls: true })
@@ -78,4 +78,4 @@ test('each kind of page opens on a host that removes trailing slashes and .html'
     ['api/', '.tsd-page-toolbar'],
   ] as const)
     expect([...(await open(page, root + path, expected)), ...consoleErrors], path).toEqual([])
-})
+}, 300_000)

@@ -158,7 +158,7 @@ test("labs reload offline after one visit, and a republished site replaces them 
   expect(JSON.parse(await page.evaluate(`localStorage['${workStorageKey('00-hello')}']`)).files).toEqual({
     'hello.ts': solution,
   })
-})
+}, 600_000)
 
 test("no file of a withheld site, its offline file, or a class's repository has an answer's code", () => {
   const dir = createTempDir()

@@ -28,7 +28,7 @@ export function publishedSite(addPages?: (dir: string) => Promise<unknown>) {
     }
     await publishSite(context, { siteDir, withNotes: false, extraSteps: [{ title: 'Finishing the site', run }] })
     browser = await launchBrowser()
-  })
+  }, 900_000)
 
   afterAll(() => browser?.close())
 

@@ -1,12 +1,16 @@
 /** Checks that `peerlab trace --open` shows a network trace as a demo in the browser. */
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { beforeAll, expect, inject, onTestFinished, test } from 'vitest'
 import { call, waitForExit, start } from '../../cli/support/peerlab.ts'
 import { unusedPort } from '../../cli/support/ports.ts'
 import { DemoPage } from '../support/demo.ts'
 import { Visitor } from '../support/visitor.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
+
+beforeAll(async () => {
+  await fetch(inject('siteUrl')) // Builds the site that the command serves.
+}, 600_000)
 
 // Tests can't send Ctrl+C on Windows.
 test.skipIf(process.platform === 'win32')(

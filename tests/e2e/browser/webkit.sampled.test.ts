@@ -19,6 +19,8 @@ const lab = findManifest('00-hello')
 const solution = readFileSync(new URL('../../../solutions/00-hello/hello.ts', import.meta.url), 'utf8')
 
 let webkit: WebKit
+let practiceDir: string
+let demosDir: string
 /** The body also has 200 kB of hints as JSON, which we don't want to copy on each poll. */
 const pageText = (): Promise<unknown> => webkit.evaluate("document.querySelector('#app').textContent")
 
@@ -29,7 +31,7 @@ async function serve(folder: string, base: string, host?: HostOptions): Promise<
 }
 
 async function checkLab(code: string): Promise<void> {
-  const url = await serve(await builtPractice(createContext([])), '/practice/')
+  const url = await serve(practiceDir, '/practice/')
   const work = JSON.stringify({ files: { 'hello.ts': code }, passed: [], hints: {} })
   // Any page of this origin can write to its storage, and the site takes seconds to load.
   await webkit.open(`${url}missing.html`)
@@ -40,12 +42,14 @@ async function checkLab(code: string): Promise<void> {
 
 describe.skipIf(!hasWebKit)('in WebKit', () => {
   beforeAll(async () => {
+    await fetch(inject('siteUrl')) // Triggers the build.
+    practiceDir = await builtPractice(createContext([]))
+    demosDir = await builtDemos(createContext([]))
     webkit = await launchWebKit()
-  }, 120_000)
+  }, 600_000)
   afterAll(() => webkit?.close())
 
   test('a participant joins the session and saves a name', async () => {
-    await fetch(inject('siteUrl')) // Triggers the build.
     const port = await unusedPort()
     const server = await serveDeck({ shows: '03-gossip' }, port)
     onTestFinished(() => server.close())
@@ -59,14 +63,14 @@ describe.skipIf(!hasWebKit)('in WebKit', () => {
   test('a demo runs as many events as it does in Node', async () => {
     const run = new Run({ scenario: 'gossip', seed: 7, parameters: { size: 40 } })
     run.finish()
-    await webkit.open(`${await serve(await builtDemos(createContext([])), '/embed/')}gossip?seed=7;size=40`)
+    await webkit.open(`${await serve(demosDir, '/embed/')}gossip?seed=7;size=40`)
     const events = "document.querySelector('peerlab-demo').shadowRoot?.querySelector('.demo')?.dataset.events"
     await eventually(() => webkit.evaluate(events)).toBe(String(run.session.simulation.events))
   })
 
   releaseTest('the practice site names the source that a policy lacks for WebAssembly', async () => {
     const headers = { 'content-security-policy': "default-src 'self' 'unsafe-inline' blob: data:" }
-    await webkit.open(`${await serve(await builtPractice(createContext([])), '/practice/', { headers })}#${lab.id}`)
+    await webkit.open(`${await serve(practiceDir, '/practice/', { headers })}#${lab.id}`)
     await eventually(pageText).toContain(practice.checks.wasmBlocked)
   })
 

@@ -15,10 +15,12 @@ import { fanoutDemo, slideWith } from '../support/slides.ts'
 import { Visitor } from '../support/visitor.ts'
 
 let visitor: Visitor
+let practiceDir: string
 
 beforeAll(async () => {
   visitor = await Visitor.at(inject('siteUrl'))
-}, 300_000)
+  practiceDir = await builtPractice(createContext([]))
+}, 600_000)
 afterEach(() => expect(visitor.errors.splice(0)).toEqual([]))
 afterAll(() => visitor?.close())
 
@@ -107,7 +109,7 @@ releaseTest('blames the starter code for sending nothing, unless the publisher i
 test("stops a broadcast storm in the lab code that's saved in the browser", async () => {
   const page = await visitor.open('#/playground')
   // The published site also has the practice site, which holds the compiler.
-  const path = join(await builtPractice(createContext([])), esbuildPath)
+  const path = join(practiceDir, esbuildPath)
   await page.route(`**/practice/${esbuildPath}`, (route) => route.fulfill({ path }))
   const storm = `export class Gossip {
     constructor(private host) {}

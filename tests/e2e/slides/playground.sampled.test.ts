@@ -82,7 +82,7 @@ test('the playground runs scenarios that no slide uses, opens a pasted link, and
   expect(await demo.clock()).toBe('0.120 s')
   await page.goto(`${inject('siteUrl')}#/playground/search`)
   await eventually(() => page.locator('.playground h1').innerText()).toBe('Search')
-})
+}, 300_000)
 
 releaseTest('a link with actions loads only once, even if the router re-encodes it', async () => {
   const page = await visitor.open('#/playground/gossip?seed=7;size=12;do=publish@2000~%7B%22node%22:11%7D')

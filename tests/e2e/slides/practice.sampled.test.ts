@@ -31,16 +31,18 @@ let folder: string
 let site: Awaited<ReturnType<typeof serveStatic>>
 let visitor: Visitor
 /** The tests share one page, and each continues from where the previous one ended. */
+let folderWithoutAnswers: string
 let page: Page
 let editor: Locator
 
 beforeAll(async () => {
   folder = await builtPractice(createContext([]))
+  folderWithoutAnswers = await builtPracticeWithoutAnswers(createContext([]))
   site = await serveStatic(folder, '/a/path/')
   visitor = await Visitor.at(site.url)
   page = await visitor.openShared('')
   editor = page.locator('.cm-content')
-}, 300_000)
+}, 600_000)
 
 afterAll(async () => {
   await visitor?.close()
@@ -51,7 +53,7 @@ afterAll(async () => {
 test('no file of the build without answers has one, even a compressed file', async () => {
   const filesWithAnswer = (dir) => findAnswers(dir).map(({ file }) => file)
   expect(filesWithAnswer(folder)).toEqual(['index.html', 'index.html.gz'])
-  expect(filesWithAnswer(await builtPracticeWithoutAnswers(createContext([])))).toEqual([])
+  expect(filesWithAnswer(folderWithoutAnswers)).toEqual([])
 })
 
 const waitForText = (text: string) => page.getByText(text).first().waitFor()

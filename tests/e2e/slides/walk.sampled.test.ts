@@ -32,7 +32,7 @@ beforeAll(async () => {
   // Slidev preloads neighboring slides after a few seconds, which must not happen while `walk` has detached some.
   await page.locator('.slidev-page-5').waitFor({ state: 'attached' })
   return () => visitor.close()
-})
+}, 600_000)
 
 test.each(decks)(
   'each slide of %s fits its frame and is accessible, and its demo works and ends legibly',
@@ -51,4 +51,5 @@ test.each(decks)(
     }
     expect(visitor.errors.splice(0)).toEqual([])
   },
+  900_000,
 )

@@ -1,5 +1,5 @@
 /** Grades a lab's code once in the sandbox, and compares the browsers and Vitest with that result. */
-import { afterAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test, vi } from 'vitest'
 import { Grader } from '../../../../cli/grading/grader.ts'
 import { readManifests } from '../../../../cli/grading/lab/manifest.ts'
 import { passedTasks } from '../../../../cli/grading/report.ts'
@@ -29,6 +29,8 @@ const representatives = [
 
 /** Tests one share of the labs, so that several files can split the work. */
 export async function testLabs(share: number, shares: number): Promise<void> {
+  // These tests grade whole labs, so the browser tests' timeout is too short.
+  vi.setConfig({ testTimeout: 900_000 })
   const all = await Promise.all(readManifests().map(submissionsOf))
   const labs = all.toSorted((a, b) => b.mistakes.length - a.mistakes.length).filter((_, i) => i % shares === share - 1)
   const few = labs.filter(({ lab }) => representatives.includes(lab.id))
