@@ -30,8 +30,8 @@ const handler = 'onMessage(from: Address, message: GossipMessage): void {'
 let folder: string
 let site: Awaited<ReturnType<typeof serveStatic>>
 let visitor: Visitor
-/** The tests share one page, and each continues from where the previous one ended. */
 let folderWithoutAnswers: string
+/** The tests share one page, and each continues from where the previous one ended. */
 let page: Page
 let editor: Locator
 
