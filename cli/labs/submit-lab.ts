@@ -82,7 +82,10 @@ async function upload(
     (submission.change === 'someone-else' || (await send({})).submitted === undefined)
   ) {
     const command = `npx peerlab lab submit ${lab.id} --name "Your Name"`
-    throw new UsageError('Your first submission needs a name, which only the presenter sees.', `Run: ${command}`)
+    throw new UsageError(
+      'Your first submission needs a name, which only the presenter sees.',
+      `Run: ${command}\nIf you have a student ID or an email address, add it with --id.`,
+    )
   }
   const { version, submitted, needsChange } = await send({ submission })
   if (needsChange) throw askAboutChange(lab, submission, submitted!)

@@ -12,9 +12,11 @@ const startSchema = v.object({
   startedAt: timestamp,
   /** The name of the session's file, which has the votes. It only exists once the session has something to save. */
   session: v.string(),
+  /** Set if only the presenter saw the slides. */
+  isUnshared: v.optional(v.literal(true)),
   /** Omitted unless participants were shown a plan with labs. */
   plan: v.optional(v.object({ name: v.string(), labs: v.array(v.string()) })),
-  /** Whether participants could see the answers in the hints. Format 1 doesn't say. */
+  /** Whether the hints had the answers. Format 1 doesn't say. */
   hasAnswers: v.optional(v.boolean()),
 })
 

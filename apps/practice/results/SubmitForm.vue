@@ -23,6 +23,7 @@ const identity = reactive({ name: '', id: '' })
 /** After **Change**, the form asks who is there, and then has the fields for that answer. */
 const change = ref<IdentityChange | 'asking'>()
 const answer = computed(() => (change.value === 'asking' ? undefined : change.value))
+const isAsking = computed(() => change.value === 'asking' && submitted.value !== undefined)
 const asksForName = computed(() => answer.value !== undefined || submitted.value === undefined)
 const form = useTemplateRef('form')
 const submitButton = useTemplateRef('submitButton')
@@ -91,10 +92,16 @@ async function send(submission: Submission): Promise<void> {
           <input v-model="identity.id" v-bind="field" name="id" />
         </label>
       </template>
-      <button ref="submitButton" type="submit" class="button" :class="{ 'is-main': !receipt || improvement }">
+      <button
+        v-show="!isAsking"
+        ref="submitButton"
+        type="submit"
+        class="button"
+        :class="{ 'is-main': !receipt || improvement }"
+      >
         {{ isSending ? text.sending : receipt ? text.again : text.submit }}
       </button>
-      <p v-if="!asksForName" class="parts">
+      <p v-if="!asksForName && !isAsking" class="parts">
         <span>{{ text.as }}</span>
         <bdi>{{ submitted!.name }}</bdi>
         <bdi v-if="submitted!.id">{{ `(${submitted!.id})` }}</bdi>
@@ -111,8 +118,8 @@ async function send(submission: Submission): Promise<void> {
         </template>
       </p>
     </div>
-    <div v-if="change === 'asking' && submitted" class="row" role="group" :aria-label="text.edit">
-      <p role="status">{{ text.who(describePerson(submitted)) }}</p>
+    <div v-if="isAsking" class="row" role="group" :aria-label="text.edit">
+      <p role="status">{{ text.who(describePerson(submitted!)) }}</p>
       <button v-for="choice in identityChanges" :key="choice" type="button" class="button" @click="choose(choice)">
         {{ text.changes[choice] }}
       </button>
@@ -150,7 +157,7 @@ label {
   gap: 4px 8px;
 }
 .row {
-  column-gap: 12px;
+  gap: 8px 12px;
 }
 .parts {
   gap: 0 0.3em;

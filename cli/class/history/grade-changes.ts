@@ -1,6 +1,6 @@
 import { formatNumber } from '../../shared/format.ts'
 import { isSameScore } from '../grades/points.ts'
-import type { GradeRow } from '../grades/student-grade.ts'
+import { isSkipped, type GradeRow } from '../grades/student-grade.ts'
 import { ask, note, type Message } from '../messages/message.ts'
 import type { StoredTerm } from '../term/assignment.ts'
 import type { PastScore, StudentHistory } from './history.ts'
@@ -8,7 +8,8 @@ import type { PastScore, StudentHistory } from './history.ts'
 type Scores = Pick<StudentHistory, 'score' | 'labScores' | 'maxima'>
 
 /** A withheld grade keeps its last score, so that we can say what the answer has changed. */
-export function scoresOf({ score, parts, isWithheld }: GradeRow, before?: Scores): Scores {
+export function scoresOf({ score, isWithheld, ...row }: GradeRow, before?: Scores): Scores {
+  const parts = row.parts.filter((part) => !isSkipped(part))
   const scores = parts.map((part) => [part.lab, part.isWithheld ? scoreIn(before, part.lab) : part] as const)
   return {
     score: isWithheld ? (before?.score ?? null) : score,

@@ -1,7 +1,7 @@
 import { csvRows, type CsvValue } from '../../shared/csv-cells.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import type { Manifest } from '../../grading/lab/manifest.ts'
-import { hasTotal, type StudentGrade } from '../grades/student-grade.ts'
+import { hasTotal, isSkipped, type StudentGrade } from '../grades/student-grade.ts'
 import { dayMs } from '../roster/timestamps.ts'
 import { attemptedChallenges, medalFor } from './medals.ts'
 import { maxNameLength } from './student-report.ts'
@@ -55,8 +55,9 @@ function rowOf(grade: StudentGrade, manifests: readonly Manifest[]): CsvValue[] 
     submission === null ? null : safeLine(submission, maxNameLength),
     ...manifests.flatMap(({ tasks }, i) => {
       // Zeros for the tasks of a lab that has no grade yet would look like a result.
-      const lab = parts[i]?.points === null ? null : labs[i]
-      return [parts[i]?.points, ...tasks.map(({ id }) => lab?.tasks.find((task) => task.id === id)?.score)]
+      const points = parts[i] && isSkipped(parts[i]) ? null : parts[i]?.points
+      const lab = points === null ? null : labs[i]
+      return [points, ...tasks.map(({ id }) => lab?.tasks.find((task) => task.id === id)?.score)]
     }),
     reports
       .map(({ gradedAt }) => gradedAt)

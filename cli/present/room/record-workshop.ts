@@ -38,7 +38,7 @@ export class WorkshopRecorder {
       startedAt: new Date().toISOString(),
       session: basename(session.file ?? ''),
       ...(isShared && labs.length > 0 && { plan: { name: plan!.id, labs } }),
-      hasAnswers: isShared && hasAnswers,
+      ...(isShared ? { hasAnswers } : { isUnshared: true }),
     })
     try {
       // Someone who only reads the slides gets no log.

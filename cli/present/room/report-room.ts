@@ -8,7 +8,6 @@ import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { formatArgument, formatCount } from '../../shared/format.ts'
 import { printFailure } from '../../shared/print-failure.ts'
 import { workspaceRoot } from '../../shared/project.ts'
-import { findResults } from '../scoring/workshop-results.ts'
 import { reasonOf, sessionFiles, sessionsDir } from './saved-room.ts'
 import { readSession } from './read-session.ts'
 import { sessionPage } from './session-page.ts'
@@ -34,18 +33,20 @@ export async function reportSession(context: Context, request: ReportRequest): P
     throw new UsageError("--key can't be combined with --no-names, which grades nothing.", 'Remove one of them.')
   const all = listWorkshops()
   const requested = (dates.length === 0 ? [''] : dates).map((date) => findWorkshop(all, date))
-  const results = names ? findResults(resolve(request.out), requested) : undefined
+  const results =
+    names && requested.some(hasSubmissions)
+      ? (await import('../scoring/workshop-results.ts')).findResults(resolve(request.out), requested)
+      : undefined
   const workshops = all.filter((each) => requested.includes(each) || results?.workshops.includes(each.id))
   for (const workshop of workshops) checkLog(context, workshop)
-  const isGraded = results !== undefined && workshops.some(hasSubmissions)
-  const notes = isGraded ? [describeAnswers(workshops)] : []
+  const notes = results === undefined ? [] : [describeAnswers(workshops)]
 
   // The grades come first, because they don't depend on whether the rest of the session can be read.
-  if (isGraded) {
+  if (results !== undefined) {
     const { gradeWorkshop } = await import('../scoring/grade-workshop.ts')
     const isComplete = await gradeWorkshop(context, workshops, results, key)
     if (!isComplete) return
-    for (const line of ['', ...notes]) context.out.line(line)
+    for (const line of notes) context.out.line(line)
   }
   const sessions = new Set(workshops.flatMap(({ starts }) => starts.map(({ session }) => session)))
   for (const file of sessionFiles().filter((name) => sessions.has(name))) {
@@ -87,7 +88,10 @@ function checkLog({ out }: Context, { id, problem, log }: Workshop): void {
 }
 
 function describeAnswers(workshops: readonly Workshop[]): string {
-  const choices = workshops.filter(hasSubmissions).flatMap(({ starts }) => starts.map(({ hasAnswers }) => hasAnswers))
+  const choices = workshops
+    .filter(hasSubmissions)
+    .flatMap(({ starts }) => starts.filter(({ isUnshared }) => !isUnshared))
+    .map(({ hasAnswers }) => hasAnswers)
   if (choices.includes(true)) {
     const when = choices.includes(false) ? ' for part of the workshop' : ''
     return `The hints had the answers${when}, so participants could have copied them. To turn them off, start with --no-answers.`

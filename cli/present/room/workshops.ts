@@ -37,6 +37,11 @@ export function resumeWorkshop(port: number): Workshop | undefined {
   return isRecent ? workshop : undefined
 }
 
+/** Whether a server that starts now would continue a workshop whose hints have had no answers. */
+export function isWithholdingAnswers(): boolean {
+  return resumeWorkshop(0)?.starts.findLast(({ isUnshared }) => !isUnshared)?.hasAnswers === false
+}
+
 export function createWorkshop(port: number): Workshop {
   const id = toFileTime(new Date())
   return readWorkshop(id, [], `${id}-${port}${logExtension}`)

@@ -1,36 +1,33 @@
 /** Grades a workshop as an ordinary class, whose roster and download we keep up to date in its results directory. */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { fullLine } from '../../../shared/safe-text.ts'
 import { describePerson } from '../../../stage/protocol/submissions.ts'
 import { lockResults } from '../../class/edit-class.ts'
 import { gradeClass } from '../../class/grade-class.ts'
 import type { GradingRequest } from '../../class/grade-options.ts'
 import { describeUnmatched, findOwnership } from '../../class/grades/ownership.ts'
+import { listRecords } from '../../class/history/follow-students.ts'
 import { readStoredClass } from '../../class/history/state.ts'
+import { ask, note, type Message } from '../../class/messages/message.ts'
 import { scoresFile } from '../../class/outputs/score-table.ts'
 import { planGrading, type GradingPlan } from '../../class/plan-grading.ts'
+import { formerRows } from '../../class/roster/identity.ts'
 import { displayName } from '../../class/roster/student.ts'
 import { uploadName, type LabSubmission } from '../../class/submissions/lab-submission.ts'
 import { activeAssignments } from '../../class/term/assignment.ts'
 import { readManifestsFor } from '../../grading/lab/manifest.ts'
 import { revisionsOf } from '../../grading/lab/revisions.ts'
 import type { Context } from '../../shared/context.ts'
-import { ExecutionError, exitCodes } from '../../shared/failure.ts'
-import { fullLine } from '../../../shared/safe-text.ts'
+import { ExecutionError, inputRequiredError } from '../../shared/failure.ts'
 import { sessionsDir } from '../room/saved-room.ts'
 import { plannedLabs, type Workshop } from '../room/workshops.ts'
 import { cachedGrader } from './cached-grader.ts'
 import { findLookalikes, findSharedIds, listParticipants, type Participant } from './participants.ts'
-import { readRosterFile, writeRosterFile, type Row } from './roster-file.ts'
-import { listOutdated, listUploads, writeDownload } from './submissions-download.ts'
+import { readRosterFile } from './roster-file.ts'
+import { planDownload, writeDownload, type Download } from './submissions-download.ts'
 import { updateRoster, type UpdatedRoster } from './update-roster.ts'
-import { saveResults, type WorkshopResults } from './workshop-results.ts'
-
-interface Paths {
-  readonly out: string
-  readonly roster: string
-  readonly submissions: string
-}
+import { rosterIn, saveRoster, submissionsIn, type WorkshopResults } from './workshop-results.ts'
 
 /** Resolves to false if it was interrupted. */
 export async function gradeWorkshop(
@@ -40,14 +37,15 @@ export async function gradeWorkshop(
   key: string | undefined,
 ): Promise<boolean> {
   const out = results.directory
-  const paths = { out, roster: join(out, 'roster.csv'), submissions: join(out, 'submissions') }
   const participants = listParticipants(workshops)
   requireSubmissions(results, participants)
   const labs = chooseLabs(workshops, participants)
-  const roster = writeInputs(context, paths, participants, results)
+  const messages = writeInputs(context, participants, results)
   const revisions = Object.entries(revisionsOf()).map(([lab, revision]) => `${lab}=${revision}`)
   const request: GradingRequest = {
-    ...paths,
+    out,
+    roster: rosterIn(out),
+    submissions: submissionsIn(out),
     ...labs,
     ...(key !== undefined && { key }),
     // A class would stay at the revisions of its first run, but the receipts don't.
@@ -57,22 +55,12 @@ export async function gradeWorkshop(
     anyway: true,
   }
   const plan = await planGrading(request, Date.now(), { createGrader: cachedGrader })
-  if (!(await gradeClass(context, plan, cachedGrader))) return false
-
-  const notes = [
-    `The table is also in ${join(out, scoresFile)}`,
-    ...(labs.extraLabs === labs.labs ? ["There's no total, because you didn't present a plan with graded labs."] : []),
-    ...describeRoster(roster, participants, paths),
-    ...results.superseded.map((directory) => `These results replace ${directory}, and have none of your edits there.`),
-  ]
-  for (const line of notes) context.out.line(fullLine(line))
-  const questions = [
-    ...findSharedIds(roster.rows).map((rows) => askAboutId(rows, paths)),
-    ...askAboutFiles(plan, paths),
-  ]
-  for (const [first, ...rest] of questions)
-    for (const line of ['', fullLine(first!), ...rest.map((each) => `  ${fullLine(each)}`)]) context.err.line(line)
-  if (questions.length > 0) process.exitCode ??= exitCodes.checksFailed
+  requireOwners(plan)
+  const settings = { ...plan.term.settings, messages: [...(plan.term.settings.messages ?? []), ...messages] }
+  if (!(await gradeClass(context, { ...plan, term: { ...plan.term, settings } }, cachedGrader))) return false
+  context.out.line(`\nThe table is also in ${join(out, scoresFile)}`)
+  if (labs.extraLabs === labs.labs)
+    context.out.line("There's no total, because you didn't present a plan with graded labs.")
   return true
 }
 
@@ -104,62 +92,74 @@ function chooseLabs(
   return { labs: labs.join(), extraLabs: labs.filter((lab) => !planned.includes(lab)).join() || 'none' }
 }
 
-function writeInputs(
-  context: Context,
-  paths: Paths,
-  participants: readonly Participant[],
-  results: WorkshopResults,
-): UpdatedRoster {
+/** Returns the notes and questions about them. */
+function writeInputs(context: Context, participants: readonly Participant[], results: WorkshopResults): Message[] {
+  const { directory } = results
   // Everything in here is private.
-  mkdirSync(paths.submissions, { recursive: true, mode: 0o700 })
-  using locked = lockResults(context, paths.out, readStoredClass(paths.out), 'while this one was starting')
+  mkdirSync(submissionsIn(directory), { recursive: true, mode: 0o700 })
+  using locked = lockResults(context, directory, readStoredClass(directory), 'while this one was starting')
   const stored = locked.state.read()
-  const saved = readRosterFile(paths.roster)
-  const { placements = {}, appliedRenames = [] } = saved === undefined ? {} : results
-  const gradedByHand = stored?.manualGrades.map(({ student }) => student) ?? []
-  const roster = updateRoster(saved?.rows ?? [], participants, { placements, appliedRenames, gradedByHand })
-  const uploads = listUploads(roster)
+  const saved = readRosterFile(rosterIn(directory))
+  const students = stored === undefined ? [] : listRecords(stored).map(({ student }) => student)
+  const roster = updateRoster(saved?.rows ?? [], participants, {
+    ...(saved === undefined ? { placements: {}, appliedRenames: [] } : results),
+    gradedIds: [...students, ...students.flatMap(formerRows)].map(({ id }) => id),
+    gradedByHand: stored?.manualGrades.map(({ student }) => student) ?? [],
+  })
+  const download = planDownload(submissionsIn(directory), roster.rowOf)
   // A class counts every upload that it has ever read, so it has to forget those that now have another name or owner.
-  const outdated = new Set(listOutdated(paths.submissions, uploads))
-  if (stored !== undefined && outdated.size > 0) {
-    const isCurrent = (work: LabSubmission): boolean => !outdated.has(uploadName(work))
-    const { uploads: all, labSubmissions } = stored
-    locked.state.store({ ...stored, uploads: all.filter(isCurrent), labSubmissions: labSubmissions.filter(isCurrent) })
+  if (stored !== undefined && download.outdated.size > 0) {
+    const isCurrent = (work: LabSubmission): boolean => !download.outdated.has(uploadName(work))
+    const { uploads, labSubmissions } = stored
+    locked.state.store({
+      ...stored,
+      uploads: uploads.filter(isCurrent),
+      labSubmissions: labSubmissions.filter(isCurrent),
+    })
   }
-  writeRosterFile(paths.roster, { otherHeaders: saved?.otherHeaders ?? [], rows: roster.rows })
-  saveResults(results, { placements: roster.placements, appliedRenames: roster.appliedRenames })
-  writeDownload(paths.submissions, uploads, roster.rows)
-  return roster
+  saveRoster(results, { ...roster, otherHeaders: saved?.otherHeaders ?? [] })
+  writeDownload(download, roster.rows)
+  return [...noteOmissions(roster, participants, download), ...askAboutRows(roster)]
 }
 
-function describeRoster({ rowOf }: UpdatedRoster, participants: readonly Participant[], paths: Paths): string[] {
-  const removed = new Set(participants.filter((each) => !rowOf.has(each)).map(describePerson))
+function noteOmissions(
+  { rowOf }: UpdatedRoster,
+  participants: readonly Participant[],
+  { uploads }: Download,
+): Message[] {
   return [
-    ...(removed.size > 0 ? [`Not grading ${[...removed].join(', ')}, whom you removed from ${paths.roster}`] : []),
-    ...findLookalikes(rowOf).map(
-      (rows) =>
-        `These may be one person: ${rows.map(displayName).join(', ')}. ` +
-        `If so, put one's id in the other's "formerly" cell in ${paths.roster}, and run this again.`,
-    ),
+    ...participants
+      .filter((each) => !rowOf.has(each))
+      .map((each) => note('Not grading those whom you removed from roster.csv:', { details: [describePerson(each)] })),
+    ...uploads
+      .filter(({ isDeleted }) => isDeleted)
+      .map(({ name }) => note('Not grading the versions whose files you deleted:', { details: [name] })),
   ]
 }
 
-function askAboutId([first, ...others]: readonly Row[], { roster }: Paths): string[] {
-  const names = [first!, ...others].map(displayName).join(' and ')
+function askAboutRows({ rows, rowOf }: UpdatedRoster): Message[] {
+  const merge = `put one row's id in the other's "formerly" cell in roster.csv`
+  const sharedId = {
+    kind: 'shared ID',
+    text: 'These participants gave the same ID, but different names, so each has their own row and score. Are they one person?',
+    fix: `If they are, ${merge}. If not, correct the wrong ID there, under "id" or "student_id". Then run the report again.`,
+  }
+  const lookalikes = `These rows have one name or computer, and no IDs to tell them apart. If they're one person, ${merge}:`
   return [
-    `Are ${names} one person? They gave the same ID, ${first!.claimedId || first!.id}, so far with a row each.`,
-    `Answer in ${roster}, and run this again.`,
-    `If they are, put ${others[0]!.id} in the "formerly" cell of ${first!.id}.`,
-    `If they aren't, correct the ID that's wrong. That of ${others[0]!.id} is under "student_id", which you can also clear.`,
+    ...findSharedIds(rows).map((same) => {
+      const details = [`${same[0]!.claimedId || same[0]!.id}: ${same.map(displayName).join(' and ')}`]
+      return ask(sharedId, { details, facts: details })
+    }),
+    ...findLookalikes(rowOf).map((similar) => note(lookalikes, { details: [similar.map(displayName).join(' and ')] })),
   ]
 }
 
-/** With `anyway`, the class itself would only make a note of these. */
-function askAboutFiles({ term }: GradingPlan, { roster, submissions }: Paths): string[][] {
-  return activeAssignments(term)
-    .flatMap(({ settings }) => findOwnership(settings).unmatched)
-    .map((each) => [
-      `Whose work is this? ${describeUnmatched(each)}.`,
-      `Give that person a row in ${roster}, name their file or directory in ${submissions} after its id, and run this again.`,
-    ])
+/** With `anyway`, the class itself would leave out a late file that matches nobody. */
+function requireOwners({ term, out }: GradingPlan): void {
+  const unmatched = activeAssignments(term).flatMap(({ settings }) => findOwnership(settings).unmatched)
+  if (unmatched.length === 0) return
+  throw inputRequiredError(
+    `Whose work is this, in ${submissionsIn(out)}? ${unmatched.map(describeUnmatched).join('; ')}.`,
+    `Give each person a row in ${rosterIn(out)}, put their files in a directory that's named after its id, and run this again.`,
+  )
 }

@@ -45,12 +45,10 @@ export function findSharedIds(rows: readonly Row[]): Row[][] {
   )
 }
 
-/** Returns the groups of rows that have no two different IDs to tell them apart, but have one name, or one computer. */
+/** Returns the groups of rows that lack the IDs to tell them apart, and have one name, or in format 1, one computer. */
 export function findLookalikes(rowOf: ReadonlyMap<Participant, Row>): Row[][] {
   const all = [...rowOf.keys()]
-  const isFirstUser = (each: Participant): boolean =>
-    each === all.find(({ computer, workshop }) => computer === each.computer && workshop === each.workshop)
-  const neverAsked = all.filter((each) => isInferred(each.person) || isFirstUser(each))
+  const neverAsked = all.filter(({ person }) => isInferred(person))
   const groups = [
     ...Map.groupBy(all, ({ name }) => sortedName(name)).values(),
     ...Map.groupBy(neverAsked, ({ computer }) => computer).values(),

@@ -1,7 +1,10 @@
 /** Gives each person one row of the roster, while keeping whatever the presenter has changed in it since the last run. */
-import { isKnownAs } from '../../class/roster/identity.ts'
+import { fullLine } from '../../../shared/safe-text.ts'
+import { meansNew } from '../../class/roster/identity.ts'
 import { nameWords } from '../../class/roster/name-keys.ts'
-import { isSameId, isSameName, isSamePerson, type Participant } from './participants.ts'
+import { displayName } from '../../class/roster/student.ts'
+import { UsageError } from '../../shared/failure.ts'
+import { idKey, isSameId, isSameName, isSamePerson, type Participant } from './participants.ts'
 import { createRow, type Row } from './roster-file.ts'
 import type { Placement, RosterState } from './workshop-results.ts'
 
@@ -12,6 +15,8 @@ export interface UpdatedRoster extends RosterState {
 }
 
 interface LastRun extends RosterState {
+  /** The IDs that the class has, or has had. */
+  readonly gradedIds: readonly string[]
   /** The IDs of the rows that have a manual grade. */
   readonly gradedByHand: readonly string[]
 }
@@ -32,6 +37,7 @@ class RosterUpdate {
   readonly #savedIds: ReadonlyMap<Row, string>
   readonly #rowOf = new Map<Participant, Row>()
   readonly #numbers = new Map<Participant, number>()
+  readonly #mergedRows = new Map<Participant, string | undefined>()
   /** The participants whose rows already reflect their latest name and ID. */
   readonly #settled = new Set<Participant>()
   /** Each row that a participant has left, and the one that they went to. */
@@ -45,6 +51,7 @@ class RosterUpdate {
   }
 
   run(): UpdatedRoster {
+    for (const row of this.#rows) this.#checkRename(row)
     let count = Math.max(0, ...Object.values(this.#last.placements).map(({ number }) => number))
     for (const each of this.#participants) {
       const placement = this.#placementOf(each)
@@ -59,8 +66,16 @@ class RosterUpdate {
     for (const row of this.#rows) this.#grantId(row)
 
     const placements = { ...this.#last.placements }
-    for (const [each, row] of this.#rowOf)
-      placements[each.key] = { row: row.id, number: this.#numbers.get(each)!, name: each.name, id: each.id }
+    for (const [each, row] of this.#rowOf) {
+      const { key, name, id } = each
+      placements[key] = {
+        row: row.id,
+        mergedRow: this.#mergedRows.get(each),
+        number: this.#numbers.get(each)!,
+        name,
+        id,
+      }
+    }
     const appliedRenames = this.#rows.filter(({ formerly }) => formerly !== '').map(renameKey)
     return { rows: this.#rows, rowOf: this.#rowOf, placements, appliedRenames }
   }
@@ -74,17 +89,35 @@ class RosterUpdate {
   }
 
   /** Finds a participant's row of the last run, which the presenter may have merged into another, or given a new ID. */
-  #follow(participant: Participant, { row: id, name, id: givenId }: Placement): void {
+  #follow(participant: Participant, { row: id, mergedRow, name, id: givenId }: Placement): void {
+    const restored = this.#rows.find((row) => row.id === mergedRow && this.#isUnused(row))
     const same = this.#rows.find((row) => row.id === id) ?? this.#rows.find((row) => isSameId(row.id, id))
-    const isNewRename = (row: Row): boolean =>
-      row.formerly !== '' && !this.#last.appliedRenames.includes(renameKey(row))
-    const merged = this.#rows.find((row) => isNewRename(row) && isKnownAs({ id, name: '', email: '' }, row.formerly))
-    const row = merged ?? same ?? this.#rows.find((each) => this.#isUnused(each) && isSameName(each.name, name))
+    const renamed = this.#rows.find((row) => this.#isNewRename(row) && isSameId(row.formerly, id))
+    const row =
+      restored ?? renamed ?? same ?? this.#rows.find((each) => this.#isUnused(each) && isSameName(each.name, name))
     if (row === undefined) return
-    if (same !== undefined && same !== row) this.#successors.set(same, row)
-    if (same === undefined && merged === undefined) row.formerly = id
+    // Spreadsheets drop leading zeros.
+    if (row === same && /^0\d+$/.test(id)) row.id = id
+    if (row === renamed && same !== undefined && same !== row) this.#successors.set(same, row)
+    if (![restored, renamed, same].includes(row)) row.formerly = id
+    if (row !== restored) this.#mergedRows.set(participant, row === renamed && !this.#isUnused(row) ? id : mergedRow)
     this.#rowOf.set(participant, row)
     if (participant.name === name && participant.id === givenId) this.#settled.add(participant)
+  }
+
+  #isNewRename(row: Row): boolean {
+    return row.formerly !== '' && !meansNew(row.formerly) && !this.#last.appliedRenames.includes(renameKey(row))
+  }
+
+  #checkRename(row: Row): void {
+    const known = [...this.#last.gradedIds, ...Object.values(this.#last.placements).map((each) => each.row)]
+    if (!this.#isNewRename(row) || known.some((id) => isSameId(row.formerly, id))) return
+    throw new UsageError(
+      fullLine(
+        `In the roster, ${displayName(row)} has "${row.formerly}" under "formerly", but nobody has had that ID.`,
+      ),
+      'Copy it from the "id" column, or clear the cell.',
+    )
   }
 
   #isUnused({ id }: Row): boolean {
@@ -159,4 +192,4 @@ class RosterUpdate {
   }
 }
 
-const renameKey = ({ id, formerly }: Row): string => JSON.stringify([id, formerly])
+const renameKey = ({ id, formerly }: Row): string => JSON.stringify([id, formerly].map(idKey))

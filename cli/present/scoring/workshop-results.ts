@@ -1,17 +1,23 @@
 /** Finds a workshop's results directory, and remembers in it which row of the roster each submitter has. */
-import { existsSync } from 'node:fs'
+import { hash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { parseJsonLine } from '../../../shared/append-only-file.ts'
 import { namesIn } from '../../../shared/list-files.ts'
 import { readText } from '../../../shared/read-text.ts'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
-import { ExecutionError } from '../../shared/failure.ts'
+import { readStoredClass } from '../../class/history/state.ts'
+import { ExecutionError, inputRequiredError } from '../../shared/failure.ts'
 import { toLocalTime, type Workshop } from '../room/workshops.ts'
+import { writeRosterFile, type RosterFile } from './roster-file.ts'
+import { isDownloadEdited } from './submissions-download.ts'
 
 const placementSchema = v.object({
   /** The ID of the submitter's row. */
   row: v.string(),
+  /** The ID of the row that they had before the presenter merged it into another. Adding it again undoes that. */
+  mergedRow: v.optional(v.string()),
   /** Makes an ID that we generate unique. It's never reused, or a newcomer could inherit a manual grade. */
   number: v.number(),
   /** The name and the ID that the submitter had given, so that we can tell their corrections from the presenter's. */
@@ -25,6 +31,8 @@ const stateSchema = v.object({
   placements: v.record(v.string(), placementSchema),
   /** The roster's `formerly` cells that we've written or applied. Their IDs may have passed to someone else since. */
   appliedRenames: v.array(v.string()),
+  /** The hash of the roster as we last wrote it, until the presenter first edits it. */
+  uneditedRoster: v.optional(v.string()),
 })
 
 export type Placement = v.InferOutput<typeof placementSchema>
@@ -34,30 +42,64 @@ export interface WorkshopResults extends RosterState {
   readonly directory: string
   /** The IDs of the workshops that are graded here. Once two have been combined, they stay together. */
   readonly workshops: readonly string[]
-  /** The results of a workshop that has since been combined with an earlier one. */
-  readonly superseded: readonly string[]
+  readonly uneditedRoster?: string | undefined
 }
 
 const stateFile = 'peerlab-workshop.json'
 
-/** We don't go by the directory's name, because the presenter can rename it, or travel to another time zone. */
+export const rosterIn = (directory: string): string => join(directory, 'roster.csv')
+export const submissionsIn = (directory: string): string => join(directory, 'submissions')
+
+/**
+ * We don't go by the directory's name, because the presenter can rename it, or travel to another time zone. If several
+ * workshops already have results, we continue those that the presenter has edited.
+ */
 export function findResults(parent: string, requested: readonly Workshop[]): WorkshopResults {
   const ids = requested.map(({ id }) => id).sort()
-  const [first, ...others] = namesIn(parent)
+  const all = namesIn(parent)
     .flatMap((name) => readState(join(parent, name)) ?? [])
     .filter(({ workshops }) => workshops.some((id) => ids.includes(id)))
-    .sort((a, b) => a.workshops[0]!.localeCompare(b.workshops[0]!))
-  const { directory = newDirectory(parent, ids[0]!), placements = {}, appliedRenames = [] } = first ?? {}
-  const workshops = [...new Set([...ids, ...(first?.workshops ?? [])])].sort()
-  return { directory, placements, appliedRenames, workshops, superseded: others.map((each) => each.directory) }
+  const isPartOf = (a: WorkshopResults, b: WorkshopResults): boolean =>
+    a.workshops.length < b.workshops.length && a.workshops.every((id) => b.workshops.includes(id))
+  const found = all.filter((each) => !all.some((other) => isPartOf(each, other)))
+  const edited = found.length > 1 ? found.filter(isEdited) : []
+  if (edited.length > 1) {
+    throw inputRequiredError(
+      `You've edited both ${edited.map(({ directory }) => directory).join(' and ')}, but only one can be continued.`,
+      'Move the other into a subdirectory, and run this again. Then repeat its late files, grades, and edits to the roster.',
+    )
+  }
+  const results = edited[0] ??
+    found[0] ?? { directory: newDirectory(parent, ids[0]!), placements: {}, appliedRenames: [] }
+  return { ...results, workshops: [...new Set([...ids, ...found.flatMap(({ workshops }) => workshops)])].sort() }
 }
 
-export function saveResults({ directory, workshops }: WorkshopResults, state: RosterState): void {
-  const saved = { version: 1, workshops: [...workshops], ...state } satisfies v.InferOutput<typeof stateSchema>
+function isEdited(results: WorkshopResults): boolean {
+  const { manualGrades = [] } = readStoredClass(results.directory) ?? {}
+  return manualGrades.length > 0 || isRosterEdited(results) || isDownloadEdited(submissionsIn(results.directory))
+}
+
+const isRosterEdited = ({ directory, uneditedRoster }: WorkshopResults): boolean =>
+  existsSync(rosterIn(directory)) && hashRoster(directory) !== uneditedRoster
+
+const hashRoster = (directory: string): string => hash('sha256', readFileSync(rosterIn(directory)))
+
+/** Writes the roster, and what we know about its rows. */
+export function saveRoster(results: WorkshopResults, roster: RosterFile & RosterState): void {
+  const { directory, workshops } = results
+  const wasEdited = isRosterEdited(results)
+  writeRosterFile(rosterIn(directory), roster)
+  const saved: v.InferOutput<typeof stateSchema> = {
+    version: 1,
+    workshops: [...workshops],
+    placements: roster.placements,
+    appliedRenames: roster.appliedRenames,
+    uneditedRoster: wasEdited ? undefined : hashRoster(directory),
+  }
   writeAtomically(join(directory, stateFile), `${JSON.stringify(saved, undefined, 2)}\n`)
 }
 
-function readState(directory: string): Omit<WorkshopResults, 'superseded'> | undefined {
+function readState(directory: string): WorkshopResults | undefined {
   const path = join(directory, stateFile)
   if (!existsSync(path)) return undefined
   const parsed = v.safeParse(stateSchema, parseJsonLine(readText(path)))

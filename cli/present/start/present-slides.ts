@@ -20,6 +20,7 @@ import { warnAboutPlan } from '../plan/show-plan.ts'
 import { mentionSubmissions, reportOnStop } from '../room/report-room.ts'
 import { WorkshopRecorder } from '../room/record-workshop.ts'
 import { markPresented, openSession, wasPresentedLast } from '../room/saved-room.ts'
+import { isWithholdingAnswers } from '../room/workshops.ts'
 import { servedWorkspace } from './running-server.ts'
 import { withStageServer } from './serve-stage.ts'
 import { parsePublicUrl, parseSiteUrl, startSharing, printSharingUrls } from './share.ts'
@@ -39,7 +40,7 @@ export interface PresentRequest {
   readonly siteUrl?: string | undefined
   /** Whether to start a new session instead of resuming the last one. */
   readonly newSession?: boolean | undefined
-  /** Whether the hints include the answers. Default: true, unless the session is shared and the workspace withholds them. */
+  /** Whether the hints include the answers. Default: true, unless it's shared and the workspace or workshop withholds them. */
   readonly answers?: boolean | undefined
   /** Shares authors' slides that show a solution, even though the answers are withheld. */
   readonly allowSolutions?: boolean | undefined
@@ -58,9 +59,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
   checkEditOptions(request)
   const publicOrigin = request.publicUrl === undefined ? undefined : parsePublicUrl(request.publicUrl)
   const siteUrl = request.siteUrl === undefined ? undefined : parseSiteUrl(request.siteUrl)
-  const { answers, note: answersNote } = chooseAnswers(
-    request.share === true ? request.answers : (request.answers ?? true),
-  )
+  const { answers, note: answersNote } = chooseAnswers(request.answers ?? defaultAnswers(request))
   const presentation = await loadPresentation(module, plan)
   const { deck, plan: workshop, added } = presentation
   const hasOwnDesign =
@@ -178,6 +177,12 @@ async function present(context: Context, request: PresentRequest): Promise<void>
   } finally {
     signals.dispose()
   }
+}
+
+/** A restart mustn't hand out the answers that its workshop withholds. Undefined leaves it to the workspace. */
+function defaultAnswers({ share, newSession }: PresentRequest): boolean | undefined {
+  if (share !== true) return true
+  return newSession !== true && isWithholdingAnswers() ? false : undefined
 }
 
 /** The whole course is too long to print during a session. */

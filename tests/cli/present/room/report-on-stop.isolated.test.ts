@@ -140,6 +140,15 @@ test('a restart with another deck and port keeps the submissions, until --new-se
   expect(listWorkshops().map(plannedLabs)).toEqual([['03-gossip'], [], []])
 })
 
+test("a restart keeps the answers out of the hints if its workshop did, but a new session doesn't", async () => {
+  const hasAnswers = async (request: object) => {
+    await submitTo(request, 'Ann')
+    return vi.mocked(withStageServer).mock.lastCall![1].answers
+  }
+  expect([await hasAnswers({ answers: false }), await hasAnswers({ module: 'nat' })]).toEqual([false, false])
+  expect(await hasAnswers({ newSession: true })).toBe(true)
+})
+
 test('a log from a newer version is left alone, and new submissions go to another', async () => {
   const newer = '{"peerlab":"submissions","version":3}\n'
   writeAtomically(`${sessionsDir}/2020-01-01T10-00-00.000Z-3030.submissions`, newer)

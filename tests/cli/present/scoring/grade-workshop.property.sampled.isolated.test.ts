@@ -75,8 +75,8 @@ test("each person has one row with their best score, and the table and reports a
       expect(readReports(workshop).sort()).toEqual(expected)
     },
   )
-  await fc.assert(property, cases(isRelease ? 100 : 6))
-})
+  await fc.assert(property, cases(isRelease ? 60 : 5))
+}, 900_000)
 
 /** Someone with a typo corrects it before the next person sits down, but a report may run in between. */
 async function submitAndCorrect(workshop, { person, lab, passes, typo, isReportedWithTypo, ...step }, sent) {

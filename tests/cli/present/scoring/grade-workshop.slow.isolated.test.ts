@@ -66,7 +66,7 @@ describe("running the report again keeps the presenter's edits", () => {
   test('a late file and a manual grade, even after Excel has saved the roster and its owner has a new name', async () => {
     const { submit, report, run, table, path, editRoster, read } = await withAnnAndBob()
     writeFileSync(path('submissions/fay.ts'), `${passing(3)}export class DialPlanner {}`)
-    expect(await report()).toMatchObject({ code: 1, stderr: expect.stringContaining('Whose work is this? "fay"') })
+    expect(await report()).toMatchObject({ code: 1, stderr: expect.stringMatching(/Whose work is this.* "fay"/) })
     editRoster((text) => `${text.replace('seed', 'seed,team').replaceAll(',', ';')}fay;Fay Fir;;;;blue\r\n`)
     expect((await report()).code).toBe(0)
     await run('class', 'set', 's2', multiaddr, '50', '--why', 'Shown')
@@ -78,17 +78,22 @@ describe("running the report again keeps the presenter's edits", () => {
     expect(read('reports/s1.md') + read('reports/s3.md') + read('reports/fay.md')).not.toMatch(/earlier|s2/)
   })
 
-  test('two merged rows, also once one of them submits again under another name', async () => {
+  test('two merged rows, also once one of them has another name, until the row is added again', async () => {
     const { submit, report, run, table, editRoster } = await withAnnAndBob()
     await submit('c', { name: 'Bob Birch' }, multiaddr, 3)
-    expect((await report()).stdout).toContain('These may be one person: Bob Birch (s2), Bob Birch (bob-birch-3).')
-    editRoster((text) => text.replace('s2,Bob Birch,,', '$&bob-birch-3'))
+    expect((await report()).stderr).toContain('Bob Birch (s2) and Bob Birch (bob-birch-3)')
+    editRoster((text) => text.replace('s2,Bob Birch,,', '$&bob-brich-3'))
+    expect((await report()).stderr).toContain('has "bob-brich-3" under "formerly", but nobody')
+    editRoster((text) => text.replace('brich', 'birch'))
     await report()
     expect(table().slice(1)).toEqual(['s1,Ann Ash,100,100', 's2,Bob Birch,30,30'])
     await run('class', 'set', 's1', multiaddr, '90', '--why', 'Copied')
     await submit('c', { name: 'Bobby', change: 'correction' }, multiaddr, 4)
     expect((await report()).code).toBe(0)
     expect(table().slice(1)).toEqual(['s1,Ann Ash,90,90', 's2,Bob Birch,45,45'])
+    editRoster((text) => `${text}bob-birch-3,Bobby`)
+    expect((await report()).code).toBe(0)
+    expect(table().slice(2)).toEqual(['s2,Bob Birch,20,20', 'bob-birch-3,Bobby,45,45'])
   })
 
   test("a deleted row, whose work doesn't go to the participant who once had its ID", async () => {
@@ -97,9 +102,21 @@ describe("running the report again keeps the presenter's edits", () => {
     await submit('c', { name: 'The Presenter', id: 's2' }, multiaddr, all)
     await report()
     editRoster((text) => text.replace(/s2,The Presenter.*\r\n/, ''))
+    expect((await report()).stderr).toContain('removed from roster.csv: The Presenter (s2)')
     await report()
-    expect((await report()).stdout).toContain('Not grading The Presenter (s2), whom you removed')
     expect(table().slice(1)).toEqual(['s1,Ann Ash,100,100', 's3,Bob Birch,20,20'])
+  })
+
+  test("a deleted version, even after its owner's ID has changed, and an ID whose zeros Excel dropped", async () => {
+    const { submit, report, table, path, editRoster } = await withAnnAndBob()
+    await submit('b', bob, multiaddr, all)
+    await report()
+    rmSync(globSync(path('submissions/s2_*_v2_*'))[0])
+    await report()
+    await submit('b', { ...bob, id: '007', change: 'correction' }, multiaddr, 2)
+    await report()
+    editRoster((text) => text.replace('007', '7'))
+    expect([(await report()).code, table().at(-1)]).toEqual([0, '007,Bob Birch,20,20'])
   })
 
   test('a name and an ID that the presenter corrected', async () => {
@@ -119,7 +136,7 @@ describe('one ID with two names', () => {
     const { submit, report, table, editRoster } = await withAnnAndBob()
     await submit('e', { name: 'Eve', id: 's2' }, multiaddr, 3)
     const { code, stderr } = await report()
-    expect([code, stderr]).toEqual([1, expect.stringContaining('Are Bob Birch (s2) and Eve (eve-3) one person?')])
+    expect([code, stderr]).toEqual([1, expect.stringContaining('s2: Bob Birch (s2) and Eve (eve-3)')])
     expect(table().slice(2)).toEqual(['s2,Bob Birch,20,20', 'eve-3,Eve,30,30'])
     editRoster(answer)
     expect([(await report()).code, table().slice(2)]).toEqual([0, rows])
@@ -143,6 +160,21 @@ describe('one ID with two names', () => {
 })
 
 describe('separate sessions', () => {
+  test("keep the edits of the one that has some, and aren't combined if both do", async () => {
+    const { start, submit, report, run, path, editRoster, cwd } = await withAnnAndBob()
+    start({ labs: [multiaddr], startsNew: true })
+    await submit('c', { name: 'Cy', id: 's3' }, multiaddr, 1)
+    await report()
+    const second = globSync(join(cwd, '*-grades')).sort()[1]
+    await run('class', 'set', 's3', multiaddr, '95', '--why', 'Shown', '--out', second)
+    editRoster((text) => text.replace('Ann', 'Anne'))
+    const dates = ['2027-01-09T02-01', '2027-01-09T02-05']
+    expect(await report(...dates)).toMatchObject({ code: 1, stderr: expect.stringContaining("You've edited both") })
+    editRoster((text) => text.replace('Anne', 'Ann'))
+    expect((await report(...dates)).stdout).toMatch(/Cy \(s3\) +95 .*\n.*Ann Ash \(s1\) +100 /)
+    expect((await report(dates[0])).stdout).not.toContain(path())
+  })
+
   test("are named by the presenter's dates, and stay combined once they've been graded together", async () => {
     const { start, wait, submit, report, run, table } = fakeWorkshop()
     wait(15 * 60)
