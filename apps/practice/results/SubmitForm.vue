@@ -119,7 +119,7 @@ async function send(submission: Submission): Promise<void> {
       </p>
     </div>
     <div v-if="isAsking" class="row" role="group" :aria-label="text.edit">
-      <p role="status">{{ text.who(describePerson(submitted!)) }}</p>
+      <p class="question" role="status">{{ text.who(describePerson(submitted!)) }}</p>
       <button v-for="choice in identityChanges" :key="choice" type="button" class="button" @click="choose(choice)">
         {{ text.changes[choice] }}
       </button>
@@ -167,6 +167,9 @@ p {
 }
 .soft {
   font-size: 14px;
+}
+.question {
+  flex-basis: 100%;
 }
 .improvement {
   color: var(--tone-good);
