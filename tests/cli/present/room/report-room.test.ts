@@ -2,6 +2,7 @@ import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from 'node:
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readSession } from '../../../../cli/present/room/read-session.ts'
+import { toFileTime } from '../../../../cli/present/room/saved-room.ts'
 import { Store } from '../../../../stage/session/store.ts'
 import { restoreAfterEach } from '../../support/fakes.ts'
 import { pageText } from '../../support/page-text.ts'
@@ -10,7 +11,9 @@ import { beginWithLabs, runCli, workspace } from '../../support/workspace.ts'
 restoreAfterEach()
 beginWithLabs('00-hello', '03-gossip')
 
-const file = join(workspace, '.peerlab', 'rooms', '2026-12-21T09-14-00.000Z-3030-course.jsonl')
+/** A file's name has the time in UTC, but a report's has the presenter's. */
+const began = toFileTime(new Date('2026-12-21T09:14'))
+const file = join(workspace, '.peerlab', 'rooms', `${began}-3030-course.jsonl`)
 const injection = '<script>alert(1)</script>'
 const question = { slide: 3, title: '', kind: 'choice' }
 const score = { label: 'cost', unit: 'packets', better: 'less' }
@@ -119,7 +122,7 @@ test('a question that two slides asked is listed with their numbers', () => {
 
 test('sessions that started in the same minute get separate reports, and the latest is the default', async () => {
   saveSession()
-  copyFileSync(file, file.replace('09-14-00', '09-14-30'))
+  copyFileSync(file, file.replace('-00.000Z', '-30.000Z'))
   const { out } = await report('', 'room-2026-12-21T09-14-2')
   expect(out.split('\n')[2]).toBe(
     'To report on another session from that day, run: npx peerlab session report 2026-12-21T09-14-00',
