@@ -32,7 +32,7 @@ export const gradeOptions = {
   },
   extraLabs: {
     flag: '--extra-labs <ids>',
-    help: 'Those of the labs that are graded, but left out of the total. If you list all of them, there is no total.',
+    help: "Comma-separated labs to leave out of the total. They're still graded. If you list every lab, there's no total.",
     inFile: 'weight: 0',
     saved: 'text',
   },

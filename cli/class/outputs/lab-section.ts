@@ -7,9 +7,14 @@ import type { ChallengeResult, LabReport, TaskReport } from '../../grading/repor
 import type { LabGrade } from '../grades/student-grade.ts'
 import { maxMessageLength } from './student-report.ts'
 
-export function labSection({ lab, points, max, byHand, isGraded }: LabGrade, report: LabReport | null): Markup {
+/** @param isApart whether the page has a total that leaves this lab out */
+export function labSection(
+  { lab, points, max, byHand, isGraded }: LabGrade,
+  report: LabReport | null,
+  isApart = false,
+): Markup {
   const heading = html`<h3 class="row">
-    <span>${report?.title ?? lab}</span>
+    <span>${report?.title ?? lab}${isApart ? ' (extra)' : ''}</span>
     <span>${points === null ? 'no grade yet' : `${points} of ${max}`}</span>
   </h3>`
   if (points === null) return heading

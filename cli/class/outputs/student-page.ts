@@ -1,7 +1,7 @@
 /** A student's report as a self-contained page. */
 import { html, type Markup } from '../../../shared/html.ts'
 import { roundToHundredths } from '../grades/points.ts'
-import { describePoints, isSkipped, type StudentGrade } from '../grades/student-grade.ts'
+import { describePoints, hasTotal, isSkipped, type StudentGrade } from '../grades/student-grade.ts'
 import { displayName } from '../roster/student.ts'
 import { formatTimes } from '../term/format-time.ts'
 import {
@@ -67,7 +67,7 @@ function assignmentSection(grade: StudentGrade, term: TermResults, own: Assignme
   const { score, max, status, remarks } = own
   const labSections = grade.parts.flatMap((part, i) =>
     kind === 'labs' && status !== 'excused' && labs.includes(part.lab) && !isSkipped(part)
-      ? labSection(part, grade.labs[i] ?? null)
+      ? labSection(part, grade.labs[i] ?? null, part.isExtra && hasTotal(grade.parts))
       : [],
   )
   const result = score === null ? formatAssignmentGrade(own) : `${roundToHundredths(score)} of ${max}`

@@ -14,12 +14,15 @@ export function toIdentity({ id, name, email, also, number }: Identity): Identit
   return { id, name, email, ...(also && { also }), ...(number !== undefined && { number }) }
 }
 
+/** Ignores case, and the leading zeros that spreadsheets drop. */
+export function normalizeId(id: string): string {
+  return foldCase(id).replace(/^0+(?=\d+$)/, '')
+}
+
 /** Whether the text is this student's ID, email address, login, or full name. */
 export function isKnownAs({ id, email, also = [], name }: Identity, text: string): boolean {
-  // Spreadsheets drop leading zeros.
-  const normalize = (each: string): string => foldCase(each).replace(/^0+(?=\d+$)/, '')
   const isName = name !== '' && sortedName(name) === sortedName(text)
-  return isName || [id, email, ...also].map(normalize).includes(normalize(text))
+  return isName || [id, email, ...also].map(normalizeId).includes(normalizeId(text))
 }
 
 /** Gives `Ann Ash` and `Ash, Ann` the same key. */

@@ -2,8 +2,7 @@
 import { isInferred } from '../../../stage/submissions/log-records.ts'
 import type { Submitter } from '../../../stage/submissions/submission-log.ts'
 import { cleanCell } from '../../class/roster/cells.ts'
-import { sortedName } from '../../class/roster/identity.ts'
-import { foldCase } from '../../class/roster/name-keys.ts'
+import { normalizeId, sortedName } from '../../class/roster/identity.ts'
 import type { Workshop } from '../room/workshops.ts'
 import type { Row } from './roster-file.ts'
 
@@ -23,10 +22,7 @@ export function listParticipants(workshops: readonly Workshop[]): Participant[] 
   )
 }
 
-/** Spreadsheets drop leading zeros. */
-export const idKey = (id: string): string => foldCase(id).replace(/^0+(?=\d+$)/, '')
-
-export const isSameId = (a: string, b: string): boolean => a !== '' && idKey(a) === idKey(b)
+export const isSameId = (a: string, b: string): boolean => a !== '' && normalizeId(a) === normalizeId(b)
 
 /** Ignores case, accents, and the order of the words. */
 export const isSameName = (a: string, b: string): boolean => sortedName(a) === sortedName(b)
@@ -40,7 +36,7 @@ export function isSamePerson(a: Participant, b: Participant): boolean {
 /** Returns the groups of rows that have the same ID. The row that has it as its own comes first. */
 export function findSharedIds(rows: readonly Row[]): Row[][] {
   const claims = rows.toSorted((a, b) => Number(a.claimedId !== '') - Number(b.claimedId !== ''))
-  return [...Map.groupBy(claims, ({ id, claimedId }) => idKey(claimedId || id)).values()].filter(
+  return [...Map.groupBy(claims, ({ id, claimedId }) => normalizeId(claimedId || id)).values()].filter(
     ({ length }) => length > 1,
   )
 }

@@ -1,10 +1,10 @@
 /** Gives each person one row of the roster, while keeping whatever the presenter has changed in it since the last run. */
 import { fullLine } from '../../../shared/safe-text.ts'
-import { meansNew } from '../../class/roster/identity.ts'
+import { meansNew, normalizeId } from '../../class/roster/identity.ts'
 import { nameWords } from '../../class/roster/name-keys.ts'
 import { displayName } from '../../class/roster/student.ts'
 import { UsageError } from '../../shared/failure.ts'
-import { idKey, isSameId, isSameName, isSamePerson, type Participant } from './participants.ts'
+import { isSameId, isSameName, isSamePerson, type Participant } from './participants.ts'
 import { createRow, type Row } from './roster-file.ts'
 import type { Placement, RosterState } from './workshop-results.ts'
 
@@ -192,4 +192,4 @@ class RosterUpdate {
   }
 }
 
-const renameKey = ({ id, formerly }: Row): string => JSON.stringify([id, formerly].map(idKey))
+const renameKey = ({ id, formerly }: Row): string => JSON.stringify([id, formerly].map(normalizeId))

@@ -36,6 +36,7 @@ test("one command writes the table, the reports, and the plan's total, with an e
   const text = [code, stderr, stdout, read('scores.csv'), ...heads].join('\n').replaceAll('\r', '')
   const stable = text.replaceAll(join(cwd, '/'), '').replace(/(?<=v\d\\?_)[\da-f]{6}/g, 'tag')
   await expect(stable).toMatchFileSnapshot('snapshots/report.txt')
+  expect(read('reports/zoe-3.html').match(/\(extra\)/g), "the extra lab's heading").toHaveLength(1)
   expect(read('scores.csv')[0], 'Excel needs the byte order mark').toBe('\ufeff')
   expect(JSON.parse(read('reports/s1.json')).labs[0].challenge.medal).toBe('gold')
 })
@@ -117,6 +118,18 @@ describe("running the report again keeps the presenter's edits", () => {
     await report()
     editRoster((text) => text.replace('007', '7'))
     expect([(await report()).code, table().at(-1)]).toEqual([0, '007,Bob Birch,20,20'])
+  })
+
+  test("a participant's late file, even after they've corrected the ID that its directory is named after", async () => {
+    const { submit, report, table, path } = await withAnnAndBob()
+    mkdirSync(path('submissions/s2'))
+    writeFileSync(path('submissions/s2/multiaddr.ts'), passing(3))
+    await report()
+    await submit('b', { ...bob, id: 's3', change: 'correction' }, multiaddr, 2)
+    await submit('c', { name: 'Cy', id: 's2' }, multiaddr, 1)
+    await report()
+    await report()
+    expect(table().slice(2)).toEqual(['s3,Bob Birch,30,30', 's2,Cy,10,10'])
   })
 
   test('a name and an ID that the presenter corrected', async () => {
