@@ -1,11 +1,12 @@
 import { execFile } from 'node:child_process'
 import { createRequire } from 'node:module'
-import { constants, setPriority } from 'node:os'
+import { constants } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { labTypeOptions } from '../../compiler/labs/type-options.ts'
 import { graderPrograms } from '../grading/programs/programs.ts'
 import { projectRoot, workspaceRoot } from '../shared/project.ts'
+import { trySetPriority } from '../shared/process-priority.ts'
 
 const flags = Object.entries({ ...labTypeOptions, ignoreConfig: true, pretty: false }).flatMap(([name, value]) => [
   `--${name}`,
@@ -50,17 +51,9 @@ export async function checkTypes(
         resolve(stdout.includes("'@peerlab/engine/lab'") ? [] : stdout.split(/\r?\n/).flatMap(parseDiagnostic))
       },
     )
-    if (child.pid !== undefined) lowerPriority(child.pid)
+    // Type errors don't affect the grade, so they shouldn't delay the results that the student is waiting for.
+    if (child.pid !== undefined) trySetPriority(child.pid, constants.priority.PRIORITY_LOW)
   })
-}
-
-/** Type errors don't affect the grade, so they shouldn't delay the test results that the student is waiting for. */
-function lowerPriority(pid: number): void {
-  try {
-    setPriority(pid, constants.priority.PRIORITY_LOW)
-  } catch {
-    // The process has already exited, or the system doesn't allow priority changes.
-  }
 }
 
 /** Parses a line such as `gossip.ts(12,5): error TS2339: …`. Ignores errors outside the lab's directory. */

@@ -1,5 +1,7 @@
 import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
+import { getPriority } from 'node:os'
+import { setSessionPriority } from '../../shared/process-priority.ts'
 
 /** The child processes to kill when this process exits. */
 const alive = new Set<ChildProcess>()
@@ -8,11 +10,20 @@ process.on('exit', () => {
   for (const child of alive) killGroup(child)
 })
 
-/** Spawns a process that's killed, along with its descendants, when this process exits. */
-export function spawnGroup([command = '', ...rest]: readonly string[], options: SpawnOptions): ChildProcess {
+/**
+ * Spawns a process that's killed, along with its descendants, when this process exits.
+ *
+ * @param priority a nice value, from 0 (normal) to 19. Default: this process's own.
+ */
+export function spawnGroup(
+  [command = '', ...rest]: readonly string[],
+  options: SpawnOptions,
+  priority = getPriority(),
+): ChildProcess {
   // A separate process group lets us kill all descendants with one signal.
   const child = spawn(command, rest, { ...options, detached: process.platform !== 'win32' })
   alive.add(child)
+  if (priority > 0) setSessionPriority(child, priority)
   return child
 }
 

@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readdirSync } from 'node:fs'
-import { constants, setPriority } from 'node:os'
+import { constants } from 'node:os'
 import { progressFileVariable, readProgress } from '../../../shared/build-progress.ts'
 import { ExecutionError } from '../../shared/failure.ts'
+import { trySetPriority } from '../../shared/process-priority.ts'
 import { explainFailure } from './explain-failure.ts'
 
 export interface BuilderControls {
@@ -77,16 +77,4 @@ export async function runBuilder(
   if (killedBy === 'SIGKILL')
     throw new ExecutionError(message, 'The build was killed. If the machine is low on memory, close other programs.')
   if (code !== 0) throw explainFailure(output.split('\n'), message, numberInDeck)
-}
-
-/** Returns false if the system refuses. */
-function trySetPriority(pid: number, priority: number): boolean {
-  try {
-    // On Linux, each thread has its own priority.
-    const threadsDir = `/proc/${pid}/task`
-    for (const id of existsSync(threadsDir) ? readdirSync(threadsDir) : [pid]) setPriority(Number(id), priority)
-    return true
-  } catch {
-    return false
-  }
 }
