@@ -26,14 +26,18 @@ export const optionalPackages: { readonly browser: Versions; readonly live: Vers
  * @param feature The subject of the error message, such as `"peerlab live"`.
  */
 export function requirePackages(feature: string, versions: Versions): void {
-  if (!isInstalled) return
-  const missing = Object.entries(versions).filter(([name]) => !canImport(name))
-  if (missing.length === 0) return
+  const missing = describeMissingPackages(versions)
+  if (missing === undefined) return
+  const { what, count, fix } = missing
+  throw new ExecutionError(`${feature} needs ${what}, which ${count === 1 ? "isn't" : "aren't"} installed.`, fix)
+}
+
+/** Returns undefined if Peerlab can import all of these packages. */
+export function describeMissingPackages(versions: Versions): { what: string; count: number; fix: string } | undefined {
+  const missing = Object.entries(versions).filter(([name]) => isInstalled && !canImport(name))
+  if (missing.length === 0) return undefined
   const what = missing.length === 1 ? `the optional package ${missing[0]![0]}` : `${missing.length} optional packages`
-  throw new ExecutionError(
-    `${feature} needs ${what}, which ${missing.length === 1 ? "isn't" : "aren't"} installed.`,
-    installHint(Object.fromEntries(missing)),
-  )
+  return { what, count: missing.length, fix: installHint(Object.fromEntries(missing)) }
 }
 
 function canImport(name: string): boolean {

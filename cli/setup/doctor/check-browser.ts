@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { findBrowser, howToGetBrowser, configuredBrowser } from '../../shared/browser/find-browser.ts'
 import type { DoctorResult } from '../../shared/doctor-result.ts'
+import { describeMissingPackages, optionalPackages } from '../../shared/optional-packages.ts'
 
 const check = 'browser'
 
@@ -17,9 +18,13 @@ export async function checkBrowser(find = findBrowser): Promise<DoctorResult> {
     }
   }
   const path = await find()
-  if (path !== undefined) return { check, message: `Found a browser for exports and tests: ${path}` }
-  return {
-    check,
-    message: `The slides and labs work in any browser, but exporting and rehearsing need a specific one. ${howToGetBrowser}`,
-  }
+  const packages = describeMissingPackages(optionalPackages.browser)
+  if (path !== undefined && packages === undefined)
+    return { check, message: `Found a browser for exports and tests: ${path}` }
+  const message = [
+    "Exports, rehearsals, and the audience's PDF of the slides won't work yet.",
+    ...(path === undefined ? [howToGetBrowser] : []),
+    ...(packages === undefined ? [] : [`They need ${packages.what}. ${packages.fix}`]),
+  ]
+  return { check, message: message.join(' '), isWarning: true }
 }

@@ -44,17 +44,19 @@ export async function runDoctor({ out, err, plain }: Context, isJson: boolean, l
     const report = findings.map(({ check, message, fix = null }) => ({ check, ok: fix === null, message, fix }))
     out.line(JSON.stringify(report, null, 2))
   } else {
-    for (const { message, fix } of findings) {
-      const marker = plain
-        ? fix === undefined
-          ? 'OK:'
-          : 'Problem:'
-        : fix === undefined
-          ? out.green('✓')
-          : out.red('✗')
-      out.line([marker, message, ...(fix === undefined ? [] : [fix])].join(' '))
-    }
-    if (allPassed) out.line('No problems found. To see what to do next, run: npx peerlab')
+    const markers = plain
+      ? { ok: 'OK:', warning: 'Warning:', problem: 'Problem:' }
+      : { ok: out.green('✓'), warning: out.bold('!'), problem: out.red('✗') }
+    for (const { message, fix, isWarning } of findings)
+      out.line(
+        fix === undefined
+          ? `${isWarning ? markers.warning : markers.ok} ${message}`
+          : `${markers.problem} ${message} ${fix}`,
+      )
+    const summary = findings.some(({ isWarning }) => isWarning)
+      ? 'The slides and labs will work.'
+      : 'No problems found.'
+    if (allPassed) out.line(`${summary} To see what to do next, run: npx peerlab`)
   }
   if (!allPassed) process.exitCode = exitCodes.checksFailed
 }
