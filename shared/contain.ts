@@ -34,7 +34,7 @@ export function contain<Args extends readonly unknown[]>(
 /** Tells the presenter about an error that the server survived. `PEERLAB_DEBUG=1` adds the stack trace. */
 export function reportFailure(task: string, error: unknown): void {
   // Phones disconnect frequently, and the presenter can't fix that, so we don't report these errors.
-  if ((error as NodeJS.ErrnoException | undefined)?.code === 'ECONNRESET') return
+  if ((error as NodeJS.ErrnoException | undefined)?.code === 'ECONNRESET' || isCanceled(error)) return
   // The message can quote a client's input, which must not reach the terminal as escape sequences.
   const reason = messageOf(error).split('\n')[0]!.replaceAll(/\p{C}/gu, ' ').slice(0, 200)
   const line = `Couldn't ${task}: ${reason}`
@@ -42,6 +42,10 @@ export function reportFailure(task: string, error: unknown): void {
   reported.add(line)
   console.error(`${line}\nThe server is still running.`)
   if (process.env['PEERLAB_DEBUG'] === '1') console.error(error)
+}
+
+export function isCanceled(error: unknown): boolean {
+  return error instanceof Error && error.name === 'AbortError'
 }
 
 export function messageOf(error: unknown): string {

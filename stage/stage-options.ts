@@ -1,8 +1,11 @@
 import type { PreviewCode } from './board/code-inbox.ts'
 import type { FindExample } from './board/rule-cards.ts'
 import type { ArenaRunner } from './labs/session-arena.ts'
-import type { BundleFile, BundleSubmission, CompileSubmission, LabCode } from '../compiler/labs/lab-code.ts'
+import type { BundleFile, LabCode } from '../compiler/labs/lab-code.ts'
+import type { OfferedLabs } from './labs/offered-labs.ts'
+import type { BuildUpload } from './labs/session-labs.ts'
 import type { LoadNetwork } from './session/session-network.ts'
+import type { LabFiles } from './protocol/lab-files.ts'
 import type { LabWorkspace } from './protocol/lab-workspace.ts'
 import type { PresentationPage } from './protocol/presentation.ts'
 import type { MakeRecording } from './http/recorded.ts'
@@ -42,10 +45,7 @@ export interface StageOptions {
   readonly runLive: () => Promise<unknown>
   /** Bundles the lab files in the workspace. */
   readonly bundleFile: BundleFile
-  /** Bundles the lab files that participants submit. */
-  readonly bundleSent: BundleSubmission
-  /** Compiles the Rust and Go that participants submit. If it's omitted, only TypeScript is accepted. */
-  readonly compileSent?: CompileSubmission
+  readonly buildUpload: BuildUpload
   /** Draws a broken rule for the lab board. If it's omitted, rules have no diagrams. */
   readonly findExample?: FindExample
   /** Checks the code that volunteers send to the lab board. */
@@ -56,7 +56,10 @@ export interface StageOptions {
   readonly arena?: ArenaRunner | undefined
   /** Hosts the network that `peerlab node --session` joins. If it's omitted, nodes can't join. */
   readonly network?: LoadNetwork
-  /** The directory that contains the labs and the progress file. */
+  readonly labs: OfferedLabs
+  /** Resolves to undefined if the presenter's labs can't be handed out. */
+  readonly labFiles?: (() => Promise<LabFiles | undefined>) | undefined
+  /** The directory that contains the presenter's own work on the labs, and the progress file. */
   readonly workspace: string
   /** Lets the local user's practice page edit the labs. If it's omitted, their code stays in the browser. */
   readonly labWorkspace?: LabWorkspace | undefined

@@ -3,6 +3,8 @@
 import { directionOf } from '../../shared/text-direction.ts'
 import { formatClock } from '../../course/decks/timetable.ts'
 import { practicePath, type Activity } from '../../stage/protocol/messages.ts'
+import CommandWords from '../../ui/labs/CommandWords.vue'
+import { labCommands } from '../../ui/labs/use-lab-link.ts'
 import { shortAddress } from '../../ui/room/short-address.ts'
 import { useAgendaTimer } from '../../ui/room/use-agenda-timer.ts'
 import { strings } from './strings.ts'
@@ -22,7 +24,7 @@ const session = shortAddress(location.origin)
       <p><a :href="`/${practicePath(activity.lab)}`" target="_blank">{{ strings.openLab }}</a></p>
       <p>
         {{ strings.runLab }}
-        <code>npx peerlab lab watch <span>{{ activity.lab }}</span> <span>--session {{ session }}</span></code>
+        <code v-for="command of labCommands(activity.lab, session)" :key="command"><CommandWords :command /></code>
       </p>
     </template>
     <p v-for="{ path, title, text } of activity.links" :key="path" class="next-step">
@@ -48,9 +50,5 @@ b {
 }
 code {
   display: block;
-}
-code span {
-  display: inline-block;
-  overflow-wrap: anywhere;
 }
 </style>

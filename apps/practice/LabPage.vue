@@ -12,6 +12,7 @@ import ApiReference from './ApiReference.vue'
 import ChapterFrame from './ChapterFrame.vue'
 import CheckBar from './checks/CheckBar.vue'
 import { useTaskCheck } from './checks/use-task-check.ts'
+import ChecksNotice from './ChecksNotice.vue'
 import CodeText from './CodeText.vue'
 import { findBrief } from './design/design-source.ts'
 import DesignPanel from './design/DesignPanel.vue'
@@ -243,6 +244,7 @@ defineExpose({ flush: labWork.flush })
       />
       <template #actions><RoomButton v-bind="{ lab, labWork, sharing, isResults }" /></template>
     </LabHeader>
+    <ChecksNotice v-if="sharing.hasOldChecks.value" :lab-work="labWork" />
     <SyncNotice :lab="lab.id" :lab-work="labWork" />
     <LabTabs
       v-if="isSmall && hasEditor"

@@ -1,4 +1,6 @@
+import { checksTag } from '../../stage/protocol/lab-files.ts'
 import { labWorkPath } from '../../stage/protocol/messages.ts'
+import { readMetaTag } from './read-meta-tag.ts'
 
 /** Returns true if a presentation server is serving this page alongside its slides. */
 export async function isInSession(): Promise<boolean> {
@@ -6,6 +8,23 @@ export async function isInSession(): Promise<boolean> {
   const response = await fetch(labWorkPath).catch(() => undefined)
   // The static website serves an empty file at this path, because browsers would log a 404 as an error.
   return response?.status === 200 && response.headers.get('content-type') === 'application/json'
+}
+
+/** Returns the digest of the checks that this page came with, if a shared session served it. */
+export function checksOfPage(lab: string): string | undefined {
+  return (JSON.parse(readMetaTag(checksTag) ?? '{}') as { readonly [lab: string]: string })[lab]
+}
+
+/** Returns true if this browser last opened the lab with other checks. */
+export function rememberChecks(lab: string, digest: string): boolean {
+  const key = `peerlab.room.checks.${lab}`
+  try {
+    const previous = localStorage.getItem(key)
+    localStorage.setItem(key, digest)
+    return previous !== null && previous !== digest
+  } catch {
+    return false // Without storage, no results outlast the page.
+  }
 }
 
 const computerIdKey = 'peerlab.room.from'

@@ -5,7 +5,7 @@ import { LabReporter, type ReporterStatus } from '../../stage/protocol/lab-repor
 import { describeImprovement } from '../../stage/protocol/submissions.ts'
 import type { Lab } from '../../ui/labs/code/labs.ts'
 import type { TaskCheck } from './checks/use-task-check.ts'
-import { getComputerId, isInSession } from './room.ts'
+import { checksOfPage, getComputerId, isInSession, rememberChecks } from './room.ts'
 import type { LabWork } from './use-work.ts'
 
 /** Half-typed code doesn't compile either, so an error has to last before we report it without a check. */
@@ -14,7 +14,7 @@ const compileGraceMs = 20_000
 export type LabSharing = ReturnType<typeof useLabSharing>
 
 /** Keeps this browser on the presenter's lab board. Outside a session, `reporter` stays undefined. */
-export function useLabSharing(lab: Lab, { work, results, source, compileProblem }: LabWork, checks: TaskCheck) {
+export function useLabSharing(lab: Lab, { work, results, source, compileProblem, change }: LabWork, checks: TaskCheck) {
   const reporter = shallowRef<LabReporter>()
   const status = shallowRef<ReporterStatus>({})
   const currentError = computed(() => {
@@ -25,6 +25,12 @@ export function useLabSharing(lab: Lab, { work, results, source, compileProblem 
   const improvement = computed(() =>
     lab.graded ? describeImprovement(results.value.passed.length, status.value.submitted?.receipts) : undefined,
   )
+  const checksDigest = checksOfPage(lab.id)
+  const hasOldChecks = computed(
+    () => checksDigest !== undefined && (status.value.checks ?? checksDigest) !== checksDigest,
+  )
+  // A result from before the presenter's fix says nothing about these checks.
+  if (checksDigest !== undefined && rememberChecks(lab.id, checksDigest)) change({ digests: {}, failures: {} })
   let isDisposed = false
   let lastReport = ''
   /** The result of the last check whose code compiled. */
@@ -68,5 +74,5 @@ export function useLabSharing(lab: Lab, { work, results, source, compileProblem 
     onCleanup(() => clearTimeout(timer))
   })
 
-  return { reporter, status, currentError, improvement }
+  return { reporter, status, currentError, improvement, hasOldChecks }
 }

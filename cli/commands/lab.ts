@@ -2,6 +2,7 @@ import type { Context } from '../shared/context.ts'
 import { Command } from '../shared/help/command.ts'
 import type { RoomOptions } from '../labs/room.ts'
 import type { CheckOptions } from '../labs/check-lab.ts'
+import type { FetchOptions } from '../labs/fetch/fetch-labs.ts'
 import type { SubmitOptions } from '../labs/submit-lab.ts'
 import type { ServePage } from '../labs/watch-lab.ts'
 import type { DashboardRequest } from '../present/open/open-dashboard.ts'
@@ -255,6 +256,20 @@ export function labCommand(context: Context): Command {
     })
 
   lab.commandsGroup('Workshop')
+  lab
+    .command('fetch')
+    .suggestFor('get', 'pull', 'download')
+    .summary("Get the presenter's own labs, or their fixes")
+    .description(`Get the labs of a workshop from the presenter. Run it again to get their fixes. It never replaces a file
+      that you've edited. The checks are the presenter's code and run on your computer, so it asks first.`)
+    .usage('[options]')
+    .option('--session <address>', presenterAddressHelp)
+    .option('--yes', "Trust the presenter's code without asking")
+    .details({ examples: { "Get the workshop's labs": 'npx peerlab lab fetch --session 192.168.1.5:3030' } })
+    .action(async (options: FetchOptions) => {
+      const { fetchLabs } = await import('../labs/fetch/fetch-labs.ts')
+      await fetchLabs(context, options)
+    })
   lab
     .command('submit')
     .suggestFor('hand-in', 'handin')

@@ -9,9 +9,6 @@ import type { LabScript } from '../../compiler/labs/lab-script.ts'
 
 export type BundleResponse = { readonly script: LabScript } | { readonly problem: string }
 
-/** We send `begun` first, so that the parent can tell startup time from bundling time. */
-export type BundleMessage = 'begun' | BundleResponse
-
 export interface BundleRequest {
   readonly folder: string
   readonly file: string
@@ -20,7 +17,6 @@ export interface BundleRequest {
 }
 
 process.on('message', (request: BundleRequest) => {
-  process.send!('begun' satisfies BundleMessage)
   void handleRequest(request).then((response) => process.send!(response))
 })
 // Start esbuild's service before the first request. If that fails, the request will report the error.

@@ -4,7 +4,7 @@ import { ExecutionError } from '../shared/failure.ts'
 import type { LabScript } from '../../compiler/labs/lab-script.ts'
 import { LabProblem } from '../../compiler/labs/lab-file.ts'
 import { projectRoot } from '../shared/project.ts'
-import type { BundleResponse, BundleMessage, BundleRequest } from './bundle-process.ts'
+import type { BundleResponse, BundleRequest } from './bundle-process.ts'
 import { killGroup, spawnGroup, withoutNodeOptions } from './sandbox/process-group.ts'
 import { graderPrograms, type GraderPrograms } from './programs/programs.ts'
 import { protections } from './sandbox/protections.ts'
@@ -13,7 +13,7 @@ import { outOfMemoryPattern } from './sandbox-failure.ts'
 /** Bundling normally takes a fraction of a second, so we assume that a process this slow has hung. */
 const timeoutMs = 60_000
 
-export type BundleResult =
+type BundleResult =
   | BundleResponse
   /** The process failed without a response. `isOverLimit` means that it reported running out of memory or stack. */
   | { readonly processFailure: string; readonly isOverLimit?: boolean }
@@ -23,7 +23,12 @@ export type BundleResult =
  * and starting it takes longer than bundling, so we reuse it for as long as it responds.
  */
 export class Bundler {
+  readonly #isForPlayer: boolean
   #idleProcess: ChildProcess | undefined
+
+  constructor({ isForPlayer = false }: Partial<Pick<BundleRequest, 'isForPlayer'>> = {}) {
+    this.#isForPlayer = isForPlayer
+  }
 
   /** Starts the process early so that the next file doesn't have to wait for it. */
   warmUp(programs: GraderPrograms): void {
@@ -36,7 +41,7 @@ export class Bundler {
    */
   async bundle(dir: string, file: string, signal = new AbortController().signal): Promise<LabScript | undefined> {
     let result = await this.#attempt(dir, file, signal)
-    if ('processFailure' in result) {
+    if ('processFailure' in result && !signal.aborted) {
       // Only blame the submission if a known-good file bundles and the submission then fails again in a new process.
       const control = await this.#attempt(join(projectRoot, 'engine'), 'lab.ts', signal)
       if ('processFailure' in control && !signal.aborted)
@@ -59,27 +64,18 @@ export class Bundler {
     this.#idleProcess = undefined
   }
 
-  #attempt(dir: string, file: string, signal: AbortSignal): Promise<BundleResult> {
+  async #attempt(dir: string, file: string, signal: AbortSignal): Promise<BundleResult> {
     const idleProcess = this.#idleProcess
     this.#idleProcess = undefined
-    const onIdle = (child: ChildProcess): void => {
+    const child = idleProcess ?? startBundler(await graderPrograms())
+    const result = await bundleOnce(child, { folder: resolvePath(dir), file, isForPlayer: this.#isForPlayer }, signal)
+    if ('processFailure' in result) killGroup(child)
+    else {
       this.close()
       this.#idleProcess = child
     }
-    return bundleOnce(dir, file, { signal, isForPlayer: false, onIdle, ...(idleProcess && { idleProcess }) })
+    return result
   }
-}
-
-export interface BundleOptions {
-  readonly signal: AbortSignal
-  /** See {@link BundleRequest}. */
-  readonly isForPlayer: boolean
-  /** Called when the process starts bundling. Process startup usually takes longer than the bundling itself. */
-  readonly onBegin?: () => void
-  /** An idle process to reuse. By default, we start a new one. */
-  readonly idleProcess?: ChildProcess
-  /** Receives the child process after it responds, so that the caller can reuse it. By default, we kill the process. */
-  readonly onIdle?: (child: ChildProcess) => void
 }
 
 function startBundler({ bundler }: GraderPrograms): ChildProcess {
@@ -91,24 +87,16 @@ function startBundler({ bundler }: GraderPrograms): ChildProcess {
 }
 
 /** Makes one attempt to bundle a lab file in a resource-limited process, without diagnosing a failure. */
-export async function bundleOnce(
-  dir: string,
-  file: string,
-  { signal, isForPlayer, onBegin, idleProcess, onIdle = killGroup }: BundleOptions,
-): Promise<BundleResult> {
-  const child = idleProcess ?? startBundler(await graderPrograms())
-  return await new Promise((resolve) => {
+export function bundleOnce(child: ChildProcess, request: BundleRequest, signal: AbortSignal): Promise<BundleResult> {
+  return new Promise((resolve) => {
     let isOverLimit = false
     const finish = (result: BundleResult): void => {
       clearTimeout(timer)
       signal.removeEventListener('abort', onAbort)
-      child.off('message', onMessage).off('error', onError).off('close', onExit)
+      child.off('message', finish).off('error', onError).off('close', onExit)
       child.stderr?.off('data', onStderr)
-      if ('processFailure' in result) killGroup(child)
-      else onIdle(child)
       resolve(result)
     }
-    const onMessage = (message: BundleMessage): void => (message === 'begun' ? onBegin?.() : finish(message))
     const onError = ({ message }: Error): void => finish({ processFailure: message })
     const onStderr = (data: Buffer): void => {
       isOverLimit ||= outOfMemoryPattern.test(String(data)) || data.includes('fatal error: stack overflow')
@@ -118,10 +106,9 @@ export async function bundleOnce(
     const onAbort = (): void => finish({ processFailure: 'it was canceled' })
     const timer = setTimeout(() => finish({ processFailure: `it timed out after ${timeoutMs / 1000} s` }), timeoutMs)
     signal.addEventListener('abort', onAbort)
-    child.on('message', onMessage).on('error', onError).on('close', onExit)
+    child.on('message', finish).on('error', onError).on('close', onExit)
     child.stderr?.on('data', onStderr)
     if (signal.aborted) return onAbort()
-    const request: BundleRequest = { folder: resolvePath(dir), file, isForPlayer }
     child.send(request, (error) => {
       if (error !== null) onError(error) // The process has already exited.
     })

@@ -31,7 +31,7 @@ export async function checkLab(
   try {
     const onChange = (): void => out.line(drawScreen(screenOf(checker, out), out, plain))
     await checker.check({ signal: new AbortController().signal, isWatching: false, onChange })
-    if (session?.hasSubmitted === true) await compareWithSubmission(out, session, checker)
+    if (session !== undefined) await compareWithSession(out, session, checker)
     const hasPassed = checker.state.report?.tasks.every(({ status }) => status === 'passed')
     process.exitCode = hasPassed ? exitCodes.done : exitCodes.checksFailed
   } finally {
@@ -39,9 +39,13 @@ export async function checkLab(
   }
 }
 
-async function compareWithSubmission(out: Output, session: LabSession, { manifest, state }: LabChecker): Promise<void> {
+async function compareWithSession(out: Output, session: LabSession, { manifest, state }: LabChecker): Promise<void> {
   const receipt = await sendLabWork(session, { lab: manifest.id }, scoresTimeoutMs).catch(() => undefined)
+  if (receipt === undefined) return
+  const { trackChecks } = await import('./checks-digest.ts')
   const tasksPassed = passedTasks(state.report ?? { tasks: [] }).length
-  const suggestion = suggestResubmitting(manifest.id, tasksPassed, receipt?.submitted?.receipts)
-  if (suggestion !== undefined) out.line(`\n${suggestion}`)
+  const notice =
+    trackChecks(manifest, session)(receipt.checks) ??
+    suggestResubmitting(manifest.id, tasksPassed, receipt.submitted?.receipts)
+  if (notice !== undefined) out.line(`\n${notice}`)
 }

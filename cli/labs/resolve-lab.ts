@@ -9,6 +9,7 @@ import { matchLabs } from '../grading/lab/match-names.ts'
 import { fuzzerSeed, withFuzzer } from '../grading/lab/with-fuzzer.ts'
 import { editedAtMs, isComplete, labsInWorkspace, labToContinue } from './next-step.ts'
 import type { ProgressFile } from './progress.ts'
+import { resolveSession } from './room.ts'
 
 /**
  * Resolves a command's lab argument. If it's omitted, we use the lab in the current directory, then the most recently
@@ -71,7 +72,9 @@ export function requireLab(name: string): Manifest {
   const ids = manifests.map(({ id }) => id)
   const guess = closestNumbered(name, ids)
   const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
-  throw new UsageError(`Unknown lab "${name}".${hint}`, `Available labs: ${ids.join(', ')}`)
+  const session = resolveSession({})?.address.replace(/^http:\/\/|\/$/g, '') ?? '<their address>'
+  const fetchHint = `If it's a presenter's own lab, get it with: npx peerlab lab fetch --session ${session}`
+  throw new UsageError(`Unknown lab "${name}".${hint}`, `Available labs: ${ids.join(', ')}\n${fetchHint}`)
 }
 
 function notALab(): UsageError {

@@ -17,8 +17,6 @@ export interface LabSession {
   /** See {@link LabWork.from}. */
   readonly from: string
   readonly name?: string | undefined
-  /** If it's set, `lab check` asks the server for this computer's scores. */
-  readonly hasSubmitted?: boolean | undefined
 }
 
 export interface RoomOptions {
@@ -44,14 +42,9 @@ export function resolveSession({ session: address, name }: RoomOptions): LabSess
     address: address === undefined ? saved!.address : parseAddress(address),
     from: from ?? randomBytes(12).toString('base64url'),
     name: name ?? saved?.name,
-    hasSubmitted: saved?.hasSubmitted,
   }
   save(room)
   return room
-}
-
-export function markSubmitted(session: LabSession): void {
-  save({ ...session, hasSubmitted: true })
 }
 
 /** Returns a notice if a check has passed more tasks than any version that the student has submitted. */

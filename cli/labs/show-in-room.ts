@@ -2,14 +2,10 @@ import { once as eventOnce } from 'node:events'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
 import type { Context } from '../shared/context.ts'
-import { labLanguage } from './languages/lab-language.ts'
 import { fileToEdit } from './next-step.ts'
 import { resolveSession, type LabSession, type RoomOptions } from './room.ts'
 import { currentLab, readLabFiles, requireSession, sendLabWork } from './upload.ts'
 import { onSave } from './watch/on-save.ts'
-
-/** The presenter's computer compiles Rust and Go before it responds, and its first build takes a while. */
-const compileTimeoutMs = 180_000
 
 /**
  * Implements `peerlab lab send`, which uploads the student's code so that the presenter can run it on the projector.
@@ -62,7 +58,7 @@ interface Upload {
 async function upload(room: LabSession | undefined, lab: Manifest, command: 'send' | 'join'): Promise<Upload> {
   const session = requireSession(room, `${command} ${lab.id}`)
   const work = { lab: lab.id, files: readLabFiles(lab), plays: command === 'join' }
-  const { number, problem } = await sendLabWork(session, work, labLanguage(lab) === 'ts' ? undefined : compileTimeoutMs)
+  const { number, problem } = await sendLabWork(session, work)
   const { name } = session
   return { participant: name === undefined ? `number ${number}` : `${name}, number ${number}`, problem }
 }

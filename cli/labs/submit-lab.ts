@@ -14,8 +14,9 @@ import type { Context } from '../shared/context.ts'
 import { ExecutionError, inputRequiredError, UsageError, type CliError } from '../shared/failure.ts'
 import { formatArgument } from '../shared/format.ts'
 import { workspaceRoot } from '../shared/project.ts'
+import { trackChecks } from './checks-digest.ts'
 import { fileToEdit } from './next-step.ts'
-import { markSubmitted, resolveSession, type LabSession } from './room.ts'
+import { resolveSession, type LabSession } from './room.ts'
 import { currentLab, readLabFiles, requireSession, sendLabWork } from './upload.ts'
 
 export interface SubmitOptions extends Pick<Submission, 'name' | 'id'> {
@@ -28,21 +29,23 @@ const scorePollIntervalMs = 1000
 
 /** Implements `peerlab lab submit`, which stores a lab on the presenter's computer, and waits for its score. */
 export async function submitLab({ out }: Context, labName: string | undefined, options: SubmitOptions): Promise<void> {
-  const lab = findManifest(mainLabOf(currentLab(labName).id))
-  if (!lab.graded) throw new UsageError(`Lab ${lab.id} isn't graded.`, 'To list the labs, run: npx peerlab lab list')
   // The session's own name is public, so this one stays out of it.
   const { name, id, correction, someoneElse, ...address } = options
+  const joined = resolveSession(address)
+  const lab = findManifest(mainLabOf(currentLab(labName).id))
+  if (!lab.graded) throw new UsageError(`Lab ${lab.id} isn't graded.`, 'To list the labs, run: npx peerlab lab list')
   if (correction && someoneElse)
     throw new UsageError("--correction can't be combined with --someone-else.", 'Remove one of them.')
   const change = (correction && 'correction') || (someoneElse && 'someone-else') || undefined
-  const session = requireSession(resolveSession(address), `submit ${lab.id} --name "Your Name"`)
-  const { version, submitted } = await upload(session, lab, { name, id, change, files: readWork(lab) })
+  const session = requireSession(joined, `submit ${lab.id} --name "Your Name"`)
+  const { version, submitted, checks } = await upload(session, lab, { name, id, change, files: readWork(lab) })
   const receiptIn = ({ receipts }: Submitted): Receipt => receipts[version - 1]!
   const who = describePerson(submitted)
   const time = new Date(receiptIn(submitted).submittedAt).toLocaleString()
   out.line(safeLine(`The presenter has version ${version} of ${lab.id} from ${who}, received at ${time}.`, 400))
   out.line(storageNotice)
-  markSubmitted(session)
+  const outdated = trackChecks(lab, session)(checks)
+  if (outdated !== undefined) out.line(outdated)
 
   const isWaiting = (latest: Submitted): boolean => (receiptIn(latest).score ?? receiptIn(latest).problem) === undefined
   if (isWaiting(submitted))
@@ -67,7 +70,7 @@ async function upload(
   session: LabSession,
   lab: Manifest,
   submission: Submission,
-): Promise<{ version: number; submitted: Submitted }> {
+): Promise<{ version: number; submitted: Submitted; checks: string | undefined }> {
   const send = (work: Pick<LabWork, 'submission'>): Promise<LabWorkReceipt> =>
     sendLabWork(session, { lab: lab.id, ...work })
       // The response may have been lost. Sending again is safe, because the same code is stored only once.
@@ -87,11 +90,11 @@ async function upload(
       `Run: ${command}\nIf you have a student ID or an email address, add it with --id.`,
     )
   }
-  const { version, submitted, needsChange } = await send({ submission })
+  const { version, submitted, needsChange, checks } = await send({ submission })
   if (needsChange) throw askAboutChange(lab, submission, submitted!)
   if (version === undefined || submitted === undefined)
     throw withFallback(lab, 'Not submitted.', { message: unsupportedNotice })
-  return { version, submitted }
+  return { version, submitted, checks }
 }
 
 function askAboutChange(lab: Manifest, { name, id }: Submission, last: Submitted): CliError {

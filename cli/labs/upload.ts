@@ -5,6 +5,7 @@ import { readHelpers } from '../../course/labs/lab-directory.ts'
 import { namesIn } from '../../shared/list-files.ts'
 import { readLabText } from '../../compiler/labs/lab-file.ts'
 import { safeText } from '../../shared/safe-text.ts'
+import { timeoutFor } from '../../stage/protocol/lab-reporter.ts'
 import { labWorkPath, type LabWork, type LabWorkReceipt } from '../../stage/protocol/messages.ts'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import { workingSource } from '../grading/lab/load-module.ts'
@@ -13,9 +14,6 @@ import { ExecutionError, UsageError } from '../shared/failure.ts'
 import { ProgressFile } from './progress.ts'
 import { resolveLab } from './resolve-lab.ts'
 import type { LabSession } from './room.ts'
-
-/** A server on the local network should respond well within this time. */
-const requestTimeoutMs = 10_000
 
 export function currentLab(id: string | undefined): Manifest {
   const progress = new ProgressFile()
@@ -43,17 +41,29 @@ export function readLabFiles(lab: Manifest): SubmittedFiles {
 export async function sendLabWork(
   { address, from, name }: LabSession,
   work: Omit<LabWork, 'from' | 'name'>,
-  timeoutMs = requestTimeoutMs,
+  timeoutMs = timeoutFor(work),
 ): Promise<LabWorkReceipt> {
-  const body = JSON.stringify({ from, name, ...work })
-  const { status, text } = await post(new URL(labWorkPath, address), body, timeoutMs).catch((error: unknown) => {
-    throw new ExecutionError(
-      `Couldn't connect to ${address}`,
-      "Check that you're on the presenter's network and that the address matches the one on their screen (they can press q to show it).",
-      error,
-    )
-  })
-  if (status === 200 && text.startsWith('{')) return JSON.parse(text) as LabWorkReceipt
+  const init = { method: 'POST', body: JSON.stringify({ from, name, ...work }) }
+  return (await requestJson(address, labWorkPath, init, timeoutMs)) as LabWorkReceipt
+}
+
+/** Throws an error for the participant if the server is unreachable or refuses. */
+export async function requestJson(
+  address: string,
+  path: string,
+  init: RequestInit,
+  timeoutMs: number,
+): Promise<unknown> {
+  const { status, text } = await fetch(new URL(path, address), { ...init, signal: AbortSignal.timeout(timeoutMs) })
+    .then(async (response) => ({ status: response.status, text: await response.text() }))
+    .catch((error: unknown) => {
+      throw new ExecutionError(
+        `Couldn't connect to ${address}`,
+        "Check that you're on the presenter's network and that the address matches the one on their screen (they can press q to show it).",
+        error,
+      )
+    })
+  if (status === 200 && text.startsWith('{')) return JSON.parse(text)
   if (status !== 409) {
     throw new ExecutionError(
       `The server at ${address} isn't a Peerlab session.`,
@@ -62,9 +72,4 @@ export async function sendLabWork(
   }
   const [reason = '', advice] = safeText(text).split('\n')
   throw new UsageError(reason, advice)
-}
-
-async function post(url: URL, body: string, timeoutMs: number): Promise<{ status: number; text: string }> {
-  const response = await fetch(url, { method: 'POST', body, signal: AbortSignal.timeout(timeoutMs) })
-  return { status: response.status, text: await response.text() }
 }

@@ -42,35 +42,9 @@ export async function readLabCode(workspace: string, lab: string, bundle: Bundle
   return { ...identity, source, ...bundled }
 }
 
-/**
- * Bundles a participant's submission, or reports why it doesn't compile. The input is untrusted, so the implementation
- * must enforce time and memory limits.
- */
-export type BundleSubmission = (file: string, files: SubmittedFiles) => Promise<BuiltCode>
-
-/** Like {@link BundleSubmission}, for Rust and Go. Returns undefined if the files don't include a main file in either. */
-export type CompileSubmission = (lab: string, files: SubmittedFiles) => Promise<BuiltCode | undefined>
-
-/** Maps a file name to its contents. Only Rust modules can be in subdirectories. */
+/** A participant's files, by their path from the main file's directory, with forward slashes. */
 export interface SubmittedFiles {
-  readonly [name: string]: string
-}
-
-/** Bundles a submission. Returns undefined if the lab is unknown or its main file wasn't submitted. */
-export async function readSubmittedCode(
-  workspace: string,
-  lab: string,
-  files: SubmittedFiles,
-  bundleSent: BundleSubmission,
-  compileSent?: CompileSubmission,
-): Promise<LabCode | undefined> {
-  const { file, className } = readManifest(workspace, lab) ?? {}
-  if (file === undefined || className === undefined) return undefined
-  if (!Object.hasOwn(files, file)) {
-    const compiled = await compileSent?.(lab, files)
-    return compiled && { name: file, className, ...compiled }
-  }
-  return { name: file, className, source: files[file]!, ...(await bundleSent(file, files)) }
+  readonly [path: string]: string
 }
 
 /** Returns the lab's main file and the class that it exports. */

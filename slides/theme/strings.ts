@@ -201,6 +201,7 @@ export const strings = {
     inSharedTerminal: 'Check your code, and share your progress anonymously:',
     qrCode: 'QR code for the lab in your browser',
     inRoom: 'To share your progress anonymously, add',
+    fetchFirst: 'First get the lab with',
     edits: 'You edit this file, and the checks run it in a simulated network.',
     watches: 'This runs whenever you save',
     /** Shown only in the built site, which includes the practice site. */

@@ -2,86 +2,96 @@ import { hash } from 'node:crypto'
 import type { SubmittedFiles } from '../../compiler/labs/lab-code.ts'
 import { reportFailure } from '../../shared/contain.ts'
 import { RejectedRequestError } from '../http/parse-request.ts'
-import { excerptLines, type CodePreview, type SentCode, type Spotlight } from '../protocol/lab-board.ts'
+import type { Job, JobContext, JobQueue } from '../labs/job-queue.ts'
+import { excerptLines, type CodePreview, type CodeScore, type SentCode, type Spotlight } from '../protocol/lab-board.ts'
 import type { Store } from '../session/store.ts'
 import { sentTable, type SentRow } from './tables.ts'
 
 /** Checks a volunteer's code up to its first failure. The code is untrusted, so this must use a sandbox. */
-export type PreviewCode = (lab: string, files: SubmittedFiles) => Promise<CodePreview>
+export type PreviewCode = (lab: string, files: SubmittedFiles, context: JobContext) => Promise<CodePreview>
 
 /** The code that volunteers have sent. It's checked in the background, so that a slide can run the best. */
 export class CodeInbox {
   readonly #rows: Map<string, SentRow>
   readonly #previewCode: PreviewCode | undefined
+  readonly #queue: JobQueue
   readonly #onScored: () => void
-  /** Keyed by a row's files, which stay the same object when the row gets its score. */
-  readonly #previews = new WeakMap<SubmittedFiles, Promise<CodePreview>>()
-  readonly #attempted = new WeakSet<SubmittedFiles>()
-  #isScoring = false
-  #hasEnded = false
+  /** The check of each computer's latest code. */
+  readonly #checks = new Map<string, Job<CodePreview>>()
+  /** We don't save these, because the presenter may fix a check and restart. */
+  readonly #scores = new WeakMap<SentRow, CodeScore>()
 
-  constructor(store: Store, previewCode: PreviewCode | undefined, onScored: () => void) {
+  constructor(store: Store, previewCode: PreviewCode | undefined, queue: JobQueue, onScored: () => void) {
     this.#rows = sentTable(store)
     this.#previewCode = previewCode
+    this.#queue = queue
     this.#onScored = onScored
+    for (const [key, row] of this.#rows) this.#check(key, row)
   }
 
-  add(key: string, row: Omit<SentRow, 'id'>): void {
-    this.#rows.set(key, { ...row, id: hash('sha256', JSON.stringify(row), 'base64url') })
-  }
-
-  /** Checks the code that has no score yet, one at a time, so that a volunteer who resends adds no work to a queue. */
-  async scoreAll(): Promise<void> {
-    if (this.#isScoring || this.#previewCode === undefined) return
-    this.#isScoring = true
-    for (const [key, row] of this.#rows) {
-      if (row.score !== undefined || this.#attempted.has(row.files)) continue
-      this.#attempted.add(row.files)
-      try {
-        const { score } = await this.preview(row.id)
-        if (this.#hasEnded) return
-        if (score !== undefined && this.#rows.get(key) === row) this.#rows.set(key, { ...row, score })
-        this.#onScored()
-      } catch (error) {
-        reportFailure("check a volunteer's code", error)
-      }
-    }
-    this.#isScoring = false
-  }
-
-  end(): void {
-    this.#hasEnded = true
+  add(key: string, sent: Omit<SentRow, 'id'>): void {
+    const row = { ...sent, id: hash('sha256', JSON.stringify(sent), 'base64url') }
+    if (row.id === this.#rows.get(key)?.id) return
+    this.#rows.set(key, row)
+    this.#check(key, row)
   }
 
   list(lab: string): SentCode[] {
     return [...this.#rows.values()]
       .filter((row) => row.lab === lab)
-      .map(({ id, number, name, score }) => ({ id, number, name, score }))
+      .map((row) => ({ id: row.id, number: row.number, name: row.name, score: this.#scores.get(row) }))
   }
 
-  dismiss(id: string): void {
-    for (const [key, row] of this.#rows) if (row.id === id) this.#rows.delete(key)
+  /** Returns the computer's key and the row that it had. */
+  dismiss(id: string): [string, SentRow] {
+    const [key, row] = this.#find(id)
+    this.#rows.delete(key)
+    this.#checks.get(key)?.cancel()
+    this.#checks.delete(key)
+    return [key, row]
   }
 
   async preview(id: string): Promise<CodePreview> {
-    const row = this.#find(id)
-    if (this.#previewCode === undefined) throw new RejectedRequestError("This server can't check code.")
-    const preview = this.#previews.getOrInsertComputed(row.files, (files) => this.#previewCode!(row.lab, files))
-    preview.catch(() => this.#previews.delete(row.files))
-    return await preview
+    const [key, row] = this.#find(id)
+    const check = this.#checks.get(key) ?? this.#check(key, row)
+    if (check === undefined) throw new RejectedRequestError("This server can't check code.")
+    check.promote()
+    // The code may be replaced while we wait.
+    return await check.result.finally(() => this.#find(id))
   }
 
   /** The audience gets only the lines that are on the projector. */
-  async excerpt(id: string, firstLine: number): Promise<Extract<Spotlight, { kind: 'code' }>> {
-    const { lab } = this.#find(id)
-    const { score: _score, ...preview } = await this.preview(id)
-    const lines = preview.lines.slice(firstLine - 1, firstLine - 1 + excerptLines)
-    return { kind: 'code', lab, id, code: { ...preview, lines, firstLine } }
+  async excerpt(id: string, file: string, firstLine: number): Promise<Extract<Spotlight, { kind: 'code' }>> {
+    const { files, place, diagram } = await this.preview(id)
+    const text = files.find(({ path }) => path === file)?.lines
+    if (text === undefined) throw new RejectedRequestError("This code doesn't have that file. Preview it again.")
+    const lines = text.slice(firstLine - 1, firstLine - 1 + excerptLines)
+    const markedLine = place.isFault && place.file === file ? place.line : undefined
+    return { kind: 'code', lab: this.#find(id)[1].lab, id, code: { file, lines, firstLine, markedLine, diagram } }
   }
 
-  #find(id: string): SentRow {
-    const row = this.#rows.values().find((each) => each.id === id)
-    if (row === undefined) throw new RejectedRequestError('This code was replaced or dismissed. Preview it again.')
-    return row
+  #check(key: string, row: SentRow): Job<CodePreview> | undefined {
+    if (this.#previewCode === undefined) return undefined
+    const check = this.#queue.add({ priority: 'board', owner: `check ${key}` }, (context) =>
+      this.#previewCode!(row.lab, row.files, context),
+    )
+    this.#checks.get(key)?.cancel()
+    this.#checks.set(key, check)
+    check.result
+      .then(({ score }) => {
+        this.#scores.set(row, score)
+        this.#onScored()
+      })
+      .catch((error: unknown) => {
+        if (this.#checks.get(key) === check) this.#checks.delete(key)
+        reportFailure("check a volunteer's code", error)
+      })
+    return check
+  }
+
+  #find(id: string): [string, SentRow] {
+    const found = this.#rows.entries().find(([, row]) => row.id === id)
+    if (found === undefined) throw new RejectedRequestError('This code was replaced or dismissed. Preview it again.')
+    return found
   }
 }

@@ -32,6 +32,11 @@ export class Projection {
     this.#table.delete(rowKey)
   }
 
+  clearCode(id: string): void {
+    const shown = this.#table.get(rowKey)
+    if (shown?.kind === 'code' && shown.id === id) this.clear()
+  }
+
   /** Changes the question of the rule that's showing, and keeps its count. Returns false if that rule isn't showing. */
   reword(lab: string, id: string, question: string): boolean {
     const shown = this.#table.get(rowKey)

@@ -20,7 +20,6 @@ export const sentRowSchema = v.object({
   number: v.number(),
   name: v.string(),
   files: v.record(v.string(), v.string()),
-  score: v.optional(v.object({ tasksPassed: v.number(), taskCount: v.number(), isBroken: v.boolean() })),
 })
 
 const member = v.object({ key: v.string(), task: v.string(), rule: v.optional(v.string()), isFixed: v.boolean() })

@@ -1,6 +1,7 @@
 import type { FailureDiagram } from '@peerlab/engine/judging'
 import { findRulePrompt } from '../../course/labs/rule-prompts.ts'
 import { reportFailure } from '../../shared/contain.ts'
+import type { Job, JobContext, JobQueue } from '../labs/job-queue.ts'
 import type { FailingTask, RuleCard } from '../protocol/lab-board.ts'
 import type { Store } from '../session/store.ts'
 import { requirementsTable } from './tables.ts'
@@ -14,7 +15,7 @@ export interface RuleExample {
 }
 
 /** Resolves to undefined if none of the lab's known-wrong solutions breaks the rule. */
-export type FindExample = (lab: string, failure: FailingTask) => Promise<RuleExample | undefined>
+export type FindExample = (lab: string, failure: FailingTask, context: JobContext) => Promise<RuleExample | undefined>
 
 const defaultQuestion = 'What does this require, and where could your code do something else?'
 /** Participants choose the IDs that they report, so the cache needs a limit. */
@@ -35,10 +36,12 @@ export function labelFailure({ task, rule }: FailingTask, tasks: readonly BoardT
 export class RuleCards {
   readonly #store: Store
   readonly #findExample: FindExample | undefined
+  readonly #queue: JobQueue
   readonly #onChange: () => void
-  readonly #searches = new Map<string, { isDone: boolean; example?: RuleExample | undefined }>()
+  readonly #searches = new Map<string, { job?: Job<unknown>; example?: RuleExample | undefined }>()
 
-  constructor(store: Store, findExample: FindExample | undefined, onChange: () => void) {
+  constructor(store: Store, findExample: FindExample | undefined, queue: JobQueue, onChange: () => void) {
+    this.#queue = queue
     this.#store = store
     this.#findExample = findExample
     this.#onChange = onChange
@@ -48,7 +51,7 @@ export class RuleCards {
   describe(lab: string, failures: readonly FailingTask[], tasks: readonly BoardTask[]): RuleCard {
     const first = failures[0]!
     this.prepare(lab, first)
-    const { example, isDone = true } = this.#searches.get(searchKey(lab, first)) ?? {}
+    const { example, job } = this.#searches.get(searchKey(lab, first)) ?? {}
     const ownText = requirementsTable(this.#store, lab).get(groupKey(first))
     const taskIds = failures.map(({ task }) => task)
     return {
@@ -59,8 +62,13 @@ export class RuleCards {
       requirement: ownText ?? tasks.find(({ id }) => id === first.task)?.title ?? '',
       question: findRulePrompt(first.rule ?? '')?.question ?? defaultQuestion,
       diagram: example?.diagram,
-      isSearching: !isDone,
+      isSearching: job !== undefined,
     }
+  }
+
+  /** Finds this rule's example first, because it's on the projector. */
+  promote(lab: string, failure: FailingTask): void {
+    this.#searches.get(searchKey(lab, failure))?.job?.promote()
   }
 
   /** Starts the search for a rule's example, unless it has already started. */
@@ -69,11 +77,14 @@ export class RuleCards {
     // Exceptions and compile errors have too many causes for one example to stand for them.
     if (failure.rule === undefined || failure.rule.startsWith('code/')) return
     if (this.#findExample === undefined || this.#searches.has(key) || this.#searches.size >= maxSearches) return
-    this.#searches.set(key, { isDone: false })
-    void this.#findExample(lab, failure)
+    const job = this.#queue.add({ priority: 'board', owner: this }, (context) =>
+      this.#findExample!(lab, failure, context),
+    )
+    this.#searches.set(key, { job })
+    void job.result
       .catch((error: unknown) => void reportFailure('draw an example for the lab board', error))
       .then((example) => {
-        this.#searches.set(key, { isDone: true, example })
+        this.#searches.set(key, { example })
         const ownText = example?.requirement ?? example?.diagram.sentence.should
         if (ownText !== undefined) requirementsTable(this.#store, lab).set(groupKey(failure), ownText)
         this.#onChange()

@@ -1,6 +1,7 @@
 import { contain } from '../../shared/contain.ts'
 import { isRemoved, RejectedRequestError } from '../http/parse-request.ts'
-import { labsIn } from '../labs/workspace.ts'
+import type { JobQueue } from '../labs/job-queue.ts'
+import type { OfferedLabs } from '../labs/offered-labs.ts'
 import { helpQueueEntry, helpRule, labBoardsEntry, labTrackEntry, spotlightEntry } from '../protocol/lab-board.ts'
 import type {
   BoardCommand,
@@ -23,7 +24,7 @@ import { HelpQueue } from './help-queue.ts'
 import { Projection } from './projection.ts'
 import { groupKey, RuleCards, type FindExample } from './rule-cards.ts'
 import { effortTable, passedTable, removeSimulatedWork, type SentRow } from './tables.ts'
-import { describeTasks, readBoardTasks, type BoardTask } from './tasks.ts'
+import { describeTasks, type BoardTask } from './tasks.ts'
 import { buildTrack, findStop, listStops } from './track.ts'
 
 export const maxComputers = 400
@@ -36,10 +37,17 @@ const prepareExampleAfterMs = minuteMs
 const rehearsalTimeoutMs = 4 * reportIntervalMs
 
 export interface BoardOptions {
-  readonly workspace: string
+  readonly labs: OfferedLabs
   readonly findExample?: FindExample | undefined
   readonly previewCode?: PreviewCode | undefined
-  readonly countSubmitted?: (lab: string) => number
+}
+
+/** What the board needs from the rest of its session. */
+export interface BoardHost {
+  readonly queue: JobQueue
+  readonly countSubmitted: (lab: string) => number
+  readonly onDismissed: (key: string, row: SentRow) => void
+  readonly onRehearsalRemoved: () => void
 }
 
 interface Person {
@@ -55,31 +63,28 @@ type StuckComputer = FailingTask & { readonly key: string; readonly durationMs: 
 
 /** Turns the computers' reports into the presenter's board and the projector's anonymous view of it. */
 export class SessionBoard {
-  readonly #workspace: string
+  readonly #labs: OfferedLabs
+  readonly #host: BoardHost
   readonly #room: Room
   readonly #store: Store
   readonly #help: HelpQueue
   readonly #inbox: CodeInbox
   readonly #cards: RuleCards
   readonly #projection: Projection
-  readonly #taskCache = new Map<string, readonly BoardTask[]>()
-  readonly #countSubmitted: (lab: string) => number
   /** The labs and computers that had no submission when they last reported. Saving it would link progress to a name. */
   readonly #unsubmitted = new Set<string>()
-  readonly #onRehearsalRemoved: () => void
   readonly #refreshTimer: ReturnType<typeof setInterval>
   #publishTimer: ReturnType<typeof setTimeout> | undefined
   #lastSimulatedAt = Date.now()
 
-  constructor(options: BoardOptions, room: Room, store: Store, onRehearsalRemoved: () => void) {
-    this.#workspace = options.workspace
+  constructor(options: BoardOptions, room: Room, store: Store, host: BoardHost) {
+    this.#labs = options.labs
+    this.#host = host
     this.#room = room
     this.#store = store
-    this.#countSubmitted = options.countSubmitted ?? (() => 0)
-    this.#onRehearsalRemoved = onRehearsalRemoved
     this.#help = new HelpQueue(room, store)
-    this.#inbox = new CodeInbox(store, options.previewCode, () => this.#schedulePublish())
-    this.#cards = new RuleCards(store, options.findExample, () => this.#schedulePublish())
+    this.#inbox = new CodeInbox(store, options.previewCode, host.queue, () => this.#schedulePublish())
+    this.#cards = new RuleCards(store, options.findExample, host.queue, () => this.#schedulePublish())
     this.#projection = new Projection(store)
     this.#refreshTimer = setInterval(() => this.#schedulePublish(), refreshIntervalMs).unref()
     let slide = room.get(slidePositionEntry)?.slide
@@ -93,7 +98,6 @@ export class SessionBoard {
   }
 
   end(): void {
-    this.#inbox.end()
     clearInterval(this.#refreshTimer)
     clearTimeout(this.#publishTimer)
   }
@@ -138,10 +142,11 @@ export class SessionBoard {
       case 'preview-code':
         return await this.#inbox.preview(command.id)
       case 'show-code':
-        this.#projection.show(await this.#inbox.excerpt(command.id, command.firstLine))
+        this.#projection.show(await this.#inbox.excerpt(command.id, command.file, command.firstLine))
         break
       case 'dismiss-code':
-        this.#inbox.dismiss(command.id)
+        this.#host.onDismissed(...this.#inbox.dismiss(command.id))
+        this.#projection.clearCode(command.id)
         break
       case 'show-rule':
         this.#showRule(command.lab, command.id, command.question)
@@ -177,12 +182,11 @@ export class SessionBoard {
     if (group === undefined) throw new RejectedRequestError('Nobody is stuck on this rule anymore.')
     const members = group.map(({ key, task, rule }) => ({ key, task, rule, isFixed: false }))
     this.#projection.show({ kind: 'rule', lab, card: { ...this.#describe(lab, members), question }, members })
+    this.#cards.promote(lab, members[0]!)
   }
 
   #tasks(lab: string): readonly BoardTask[] {
-    const tasks = this.#taskCache.get(lab) ?? readBoardTasks(this.#workspace, lab)
-    if (tasks.length > 0) this.#taskCache.set(lab, tasks)
-    return tasks
+    return this.#labs.get(lab)?.tasks ?? []
   }
 
   #describe(lab: string, failures: readonly FailingTask[]): RuleCard {
@@ -228,10 +232,9 @@ export class SessionBoard {
   }
 
   #publish(): void {
-    const labs = labsIn(this.#workspace)
+    const labs = [...this.#labs.keys()]
     const isRehearsing = Date.now() - this.#lastSimulatedAt < rehearsalTimeoutMs
-    if (!isRehearsing && removeSimulatedWork(this.#store, labs)) this.#onRehearsalRemoved()
-    void this.#inbox.scoreAll()
+    if (!isRehearsing && removeSimulatedWork(this.#store, labs)) this.#host.onRehearsalRemoved()
     const boards: LabBoard[] = []
     for (const lab of labs) {
       const people = this.#people(lab)
@@ -240,7 +243,7 @@ export class SessionBoard {
       const passes = people.map(({ effort }) => effort.everPassed)
       const track = people.length === 0 ? null : buildTrack(passes, listStops(this.#tasks(lab)))
       this.#room.publishEntry(labTrackEntry(lab), track)
-      const isInUse = people.length > 0 || this.#inbox.list(lab).length > 0 || this.#countSubmitted(lab) > 0
+      const isInUse = people.length > 0 || this.#inbox.list(lab).length > 0 || this.#host.countSubmitted(lab) > 0
       if (isInUse) boards.push(this.#buildBoard(lab, people))
     }
     this.#room.publishEntry(labBoardsEntry, boards)
@@ -263,7 +266,7 @@ export class SessionBoard {
     groups.sort((a, b) => b.people.length - a.people.length || a.id.localeCompare(b.id))
     const sentCode = this.#inbox.list(lab).map((row) => (isRemoved(this.#room, row.name) ? { ...row, name: '' } : row))
     const waiting = people.filter(({ key, isOffline }) => !isOffline && this.#unsubmitted.has(`${lab} ${key}`))
-    return { lab, stops, groups, sentCode, submitted: this.#countSubmitted(lab), unsubmitted: waiting.length }
+    return { lab, stops, groups, sentCode, submitted: this.#host.countSubmitted(lab), unsubmitted: waiting.length }
   }
 
   #describePerson({ key, durationMs, isWatching }: StuckComputer): StuckPerson {

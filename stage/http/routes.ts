@@ -11,6 +11,7 @@ import { readLabProgress } from '../labs/lab-progress.ts'
 import { boardCommandSchema } from '../board/commands.ts'
 import { labWorkSchema, maxLabBodyChars, type SessionLabs } from '../labs/session-labs.ts'
 import { labBoardPath } from '../protocol/lab-board.ts'
+import { labFilesPath } from '../protocol/lab-files.ts'
 import { handoutPath } from '../protocol/summary.ts'
 import type { Handout } from '../session/handout.ts'
 import type { SessionNetwork } from '../session/session-network.ts'
@@ -25,7 +26,7 @@ import { otherSiteRefusal } from './same-origin.ts'
 import { audienceOrigin, notSharedRefusal } from './sharing.ts'
 import { addTrailingSlash, lazyApps, pathOf, type Site } from './site.ts'
 import type { App, StageOptions } from '../stage-options.ts'
-import { requestedLab, sendLabCode } from '../labs/workspace.ts'
+import { sendLabCode } from '../labs/workspace.ts'
 import { isLocalUser, workspaceRoutes } from './workspace-routes.ts'
 
 /** The parts of the running server that handlers use. */
@@ -101,6 +102,7 @@ export const routes: readonly StageRoute[] = [
   post(`/${paths.progressPath}`, 'same-origin', otherSiteRefusal, receiveLabProgress),
   get(`/${paths.labCodePath('*')}`, 'anyone', sendCodeToRun),
   get(`/${paths.arenaPath('*')}`, 'anyone', (exchange, { labs }) => labs.arena.sendStandings(exchange)),
+  get(labFilesPath, 'same-origin', sendLabFiles),
   get(paths.labWorkPath, 'same-origin', sendIsShared),
   post(paths.labWorkPath, 'same-origin', otherSiteRefusal, receiveLabWork),
   post(labBoardPath, 'presenter', 'Only the presenter can use the lab board.', runBoardCommand),
@@ -207,10 +209,10 @@ async function sendCodeToRun(exchange: Exchange, { options, labs }: Stage): Prom
   const isPresenter = exchange.isPresenter && exchange.isSameOrigin
   const wantsOwn = request.url!.endsWith(paths.ownCodeQuery)
   // Without an audience, any other client is a proxy, or a website that has pointed its domain at this machine.
-  const lab = isPresenter || options.shared !== undefined ? requestedLab(options.workspace, request) : undefined
-  const code = lab === undefined ? undefined : await labs.codeToRun(lab, { isPresenter, wantsOwn })
-  const [, id] = /^\/[^/]+\/([^/]+)\.json$/.exec(pathname) ?? []
-  sendLabCode(response, code ?? (id === undefined ? undefined : await options.starterCode?.(id)))
+  const isTrusted = isPresenter || options.shared !== undefined
+  const [, lab = ''] = /^\/[^/]+\/([^/]+)\.json$/.exec(pathname) ?? []
+  const code = isTrusted ? await labs.codeToRun(lab, { isPresenter, wantsOwn }) : undefined
+  sendLabCode(response, code ?? (await options.starterCode?.(lab)))
 }
 
 /**
@@ -220,6 +222,15 @@ async function sendCodeToRun(exchange: Exchange, { options, labs }: Stage): Prom
 function sendIsShared({ response }: Exchange, { options }: Stage): void {
   if (options.shared === undefined) response.writeHead(204).end()
   else response.writeHead(200, { 'content-type': 'application/json' }).end('{}')
+}
+
+async function sendLabFiles({ response }: Exchange, { options }: Stage): Promise<void> {
+  if (options.shared === undefined) throw new RejectedRequestError(notSharedRefusal)
+  const files = await options.labFiles?.()
+  if (files !== undefined) return sendJson(response, files)
+  throw new RejectedRequestError(
+    "The presenter's labs can't be fetched, and their terminal says why.\nLet them know, and use the browser for now.",
+  )
 }
 
 async function receiveLabWork({ request, response }: Exchange, { options, labs }: Stage): Promise<void> {

@@ -5,6 +5,7 @@ import { gunzip, gzip } from 'node:zlib'
 import sirv from 'sirv'
 import { html } from '../../shared/html.ts'
 import { remotePageName, workspaceIdName } from '../protocol/lab-workspace.ts'
+import { checksTag } from '../protocol/lab-files.ts'
 import { scenarioPath, scenarioTag, stageTag } from '../protocol/messages.ts'
 import { isLocalRequest } from './loopback-address.ts'
 import { setParticipantCookie } from '../audience/phones.ts'
@@ -44,6 +45,7 @@ export class Site {
   readonly #presented: () => Presented
   readonly #fileServers: Partial<Record<App, FileServer>> = {}
   readonly #directories: Partial<Record<App, string>> = {}
+  readonly #practicePages = new Map<string, Promise<Buffer>>()
   #offlinePage: Promise<Buffer> | undefined
 
   constructor(options: StageOptions, presented: () => Presented) {
@@ -75,23 +77,31 @@ export class Site {
   }
 
   /** Sends the practice page that edits a workspace. Other sites can't frame it, since a click there can change files. */
-  async sendWorkspacePage(exchange: Exchange, workspaceId: string): Promise<void> {
-    const { response } = exchange
-    const built = await this.#pageOf('practice', exchange)
-    if (built === undefined) return
-    isolateFromOpener(response)
-    const page = built.replace('<head>', () => `<head>${metaTag('name', workspaceIdName, workspaceId)}`)
-    await sendCompressedPage(exchange, await compress(page))
+  sendWorkspacePage(exchange: Exchange, workspaceId: string): Promise<void> {
+    isolateFromOpener(exchange.response)
+    return this.#sendPracticePage(exchange, metaTag('name', workspaceIdName, workspaceId))
   }
 
-  /** Sends a practice page that explains why it can't edit the workspace. A browser IDE may show it in a frame. */
-  async sendRemotePage(exchange: Exchange): Promise<void> {
-    const { response } = exchange
-    allowFraming(response)
+  /**
+   * Sends a practice page that keeps its code in the browser. A browser IDE may show it in a frame.
+   *
+   * @param mayBeOwner whether the page should explain why it can't edit the workspace
+   */
+  sendRemotePage(exchange: Exchange, mayBeOwner: boolean): Promise<void> {
+    allowFraming(exchange.response)
+    return this.#sendPracticePage(exchange, mayBeOwner ? metaTag('name', remotePageName, '') : '')
+  }
+
+  async #sendPracticePage(exchange: Exchange, tag: string): Promise<void> {
     const built = await this.#pageOf('practice', exchange)
     if (built === undefined) return
-    const page = built.replace('<head>', () => `<head>${metaTag('name', remotePageName, '')}`)
-    await sendCompressedPage(exchange, await compress(page))
+    const page = this.#practicePages.getOrInsertComputed(tag, () => {
+      const digests = Object.fromEntries(this.#options.labs.entries().map(([id, { checks }]) => [id, checks]))
+      return compress(
+        built.replace('<head>', () => `<head>${tag}${metaTag('name', checksTag, JSON.stringify(digests))}`),
+      )
+    })
+    await sendCompressedPage(exchange, await page)
   }
 
   /** Sends the practice site as one file. Few people want it, so we bundle it on the first request. */

@@ -76,11 +76,10 @@ function ownPageRoute(
 }
 
 function sendPracticePage(exchange: Exchange, { options: { labWorkspace, shared }, site }: Context): Promise<void> {
-  if (labWorkspace === undefined) return site.sendFile('practice', exchange)
+  if (labWorkspace === undefined) return site.sendRemotePage(exchange, false)
   if (isLocalUser(exchange)) return site.sendWorkspacePage(exchange, labWorkspace.id)
   // Unlike the audience, the user who started the server expects the page to edit labs/.
-  const mayBeOwner = shared === undefined || exchange.isPresenter
-  return mayBeOwner ? site.sendRemotePage(exchange) : site.sendFile('practice', exchange)
+  return site.sendRemotePage(exchange, shared === undefined || exchange.isPresenter)
 }
 
 /** Tells a second command whether it can reuse this server. The ID grants no access. */

@@ -1,18 +1,23 @@
+import { isDeepStrictEqual } from 'node:util'
 import { parseStandings, standingsTable } from '../protocol/arena-standings.ts'
-import { contain, messageOf } from '../../shared/contain.ts'
+import { contain, isCanceled, messageOf } from '../../shared/contain.ts'
 import type { SubmittedFiles } from '../../compiler/labs/lab-code.ts'
 import { arenaEntry, arenaPath, removedEntry, type ArenaState } from '../protocol/messages.ts'
 import type { Room } from '../session/room.ts'
 import { sendNotFound, type Exchange } from '../http/router.ts'
 import type { Store } from '../session/store.ts'
+import { backgroundSlots, type Job, type JobContext, type JobQueue } from './job-queue.ts'
 
 /** Runs lab submissions against each other in one network. See docs/audience.md. */
 export interface ArenaRunner {
   /** The labs that have an arena. */
   readonly labs: readonly string[]
-  /** Resolves to the standings as JSON, and stops when `signal` aborts. Built-in bots are added if there are too few players. */
-  readonly play: (lab: string, players: readonly ArenaPlayer[], seeds: number, signal: AbortSignal) => Promise<string>
+  /** Resolves to the standings as JSON. Built-in bots are added if there are too few players. */
+  readonly play: (lab: string, players: readonly ArenaPlayer[], seeds: number, context: JobContext) => Promise<string>
 }
+
+/** How many matches run at once. Unless there's only one slot, this leaves one for the board and the scores. */
+export const arenaSlots = backgroundSlots > 2 ? 2 : 1
 
 export interface ArenaPlayer {
   readonly name: string
@@ -27,6 +32,7 @@ interface ArenaRun {
   /** True if a submission arrived after the current run started. */
   isStale: boolean
   isPlaying: boolean
+  job?: Job<string>
   /** The players' names in the latest run. */
   names?: string
   /** The error message if the last run failed. */
@@ -43,10 +49,17 @@ export class SessionArena {
   readonly #store: Store
   readonly #nameOf: (from: string) => string
   readonly #games = new Map<string, ArenaRun>()
-  readonly #ended = new AbortController()
+  readonly #queue: JobQueue
 
   /** @param nameOf returns the display name for a participant's computer */
-  constructor(arena: ArenaRunner | undefined, room: Room, store: Store, nameOf: (from: string) => string) {
+  constructor(
+    arena: ArenaRunner | undefined,
+    room: Room,
+    store: Store,
+    queue: JobQueue,
+    nameOf: (from: string) => string,
+  ) {
+    this.#queue = queue
     this.#arena = arena
     this.#room = room
     this.#store = store
@@ -57,11 +70,6 @@ export class SessionArena {
     })
   }
 
-  /** Stops every match. A match can take minutes on a busy machine, and it would keep this process from exiting. */
-  end(): void {
-    this.#ended.abort()
-  }
-
   hasArena(lab: string): boolean {
     return this.#arena?.labs.includes(lab) === true
   }
@@ -69,6 +77,14 @@ export class SessionArena {
   /** Adds a player, or replaces that player's earlier submission. */
   join(lab: string, from: string, files: SubmittedFiles): void {
     this.#players(lab).set(from, files)
+    this.#scheduleRun(lab)
+  }
+
+  /** Removes a player, unless they've joined with other code. */
+  remove(lab: string, from: string, files: SubmittedFiles): void {
+    if (!isDeepStrictEqual(this.#players(lab).get(from), files)) return
+    this.#players(lab).delete(from)
+    this.#games.get(lab)?.job?.cancel()
     this.#scheduleRun(lab)
   }
 
@@ -104,18 +120,20 @@ export class SessionArena {
     while (game.isStale) {
       game.isStale = false
       for (const seeds of seedCounts) {
-        if (this.#ended.signal.aborted) return
         this.#publishState(lab, game)
         const players = Array.from(this.#players(lab), ([from, files]) => ({ name: this.#nameOf(from), files }))
         game.names = this.#namesIn(lab)
+        game.job = this.#queue.add({ priority: 'board', owner: this, slots: arenaSlots }, (context) =>
+          this.#arena!.play(lab, players, seeds, context),
+        )
         try {
-          game.result = await this.#arena!.play(lab, players, seeds, this.#ended.signal)
+          game.result = await game.job.result
           game.version++
           const standings = players.length === 0 ? undefined : parseStandings(game.result)
           if (standings !== undefined) this.#store.table(standingsTable).set(lab, standings)
           delete game.problem
         } catch (error) {
-          game.problem = messageOf(error)
+          if (!isCanceled(error)) game.problem = messageOf(error)
         }
         if (game.isStale) break
       }

@@ -3,18 +3,13 @@ import * as v from 'valibot'
 import { mainLabOf } from '../../course/labs/challenges.ts'
 import { messageOf } from '../../shared/contain.ts'
 import { maxComputers, SessionBoard, type BoardOptions } from '../board/session-board.ts'
-import { passedTable } from '../board/tables.ts'
-import { isGraded } from '../board/tasks.ts'
+import { passedTable, type SentRow } from '../board/tables.ts'
+import { JobQueue, type JobContext, type Priority } from './job-queue.ts'
+import type { OfferedLabs } from './offered-labs.ts'
 import { SessionArena, type ArenaRunner } from './session-arena.ts'
-import {
-  readLabCode,
-  readSubmittedCode,
-  type BundleFile,
-  type BundleSubmission,
-  type CompileSubmission,
-  type LabCode,
-  type SubmittedFiles,
-} from '../../compiler/labs/lab-code.ts'
+import { readLabCode, type BundleFile, type LabCode, type SubmittedFiles } from '../../compiler/labs/lab-code.ts'
+import { codeChosenEntry } from '../protocol/lab-board.ts'
+import { fetchedLabsEntry } from '../protocol/lab-files.ts'
 import {
   labEntry,
   privateLabsEntry,
@@ -33,8 +28,7 @@ import { isRemoved, maxNameChars, sanitizeLine, RejectedRequestError } from '../
 import type { Store } from '../session/store.ts'
 import { SessionSubmissions, type ScoreSubmission } from '../submissions/session-submissions.ts'
 import type { SubmissionLog } from '../submissions/submission-log.ts'
-import { filesSchema } from '../submissions/submitted-files.ts'
-import { labsIn } from './workspace.ts'
+import { checkUpload } from './uploaded-files.ts'
 
 /** The limit for one request body. The largest reference solution has about 14,000 characters. */
 export const maxLabBodyChars = 100_000
@@ -43,6 +37,7 @@ export const maxLabBodyChars = 100_000
 const maxTasks = 50
 const taskId = v.pipe(v.string(), v.maxLength(64))
 const ruleId = v.pipe(v.string(), v.maxLength(100))
+const filesSchema = v.record(v.string(), v.string())
 const maxHeadStartMs = 900_000
 
 export const labWorkSchema = v.object({
@@ -57,14 +52,14 @@ export const labWorkSchema = v.object({
   ),
   error: v.exactOptional(v.string()),
   simulated: v.exactOptional(v.object({ headStartMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxHeadStartMs)) })),
-  files: v.exactOptional(v.record(v.string(), v.string())),
+  files: v.exactOptional(filesSchema),
   plays: v.exactOptional(v.boolean()),
   submission: v.exactOptional(
     v.object({
       name: v.optional(v.string()),
       id: v.optional(v.string()),
       change: v.optional(v.picklist(identityChanges)),
-      files: filesSchema,
+      files: v.record(v.string(), filesSchema),
     }),
   ),
 }) satisfies v.GenericSchema<LabWork>
@@ -76,7 +71,13 @@ interface Computer {
   readonly isSimulated?: boolean
 }
 
-/** A compiled module takes megabytes, so we store its source files instead and compile them again when it's shown. */
+/**
+ * Bundles or compiles a participant's files for a slide, or resolves to undefined if the main file is missing. The input
+ * is untrusted, so this must limit the time and the memory.
+ */
+export type BuildUpload = (lab: string, files: SubmittedFiles, context: JobContext) => Promise<LabCode | undefined>
+
+/** A volunteer's latest files that compile. A saved session may have their bundle instead. */
 type StoredCode = LabCode & { readonly files?: SubmittedFiles }
 
 interface CodeRequest {
@@ -86,9 +87,9 @@ interface CodeRequest {
 }
 
 interface SessionLabsOptions extends BoardOptions {
+  readonly workspace: string
   readonly bundleFile: BundleFile
-  readonly bundleSent: BundleSubmission
-  readonly compileSent?: CompileSubmission | undefined
+  readonly buildUpload: BuildUpload
   readonly arena?: ArenaRunner | undefined
   readonly scoreSubmission?: ScoreSubmission | undefined
   readonly submissionLog?: SubmissionLog | undefined
@@ -99,10 +100,11 @@ export class SessionLabs {
   readonly arena: SessionArena
   readonly board: SessionBoard
   readonly #submissions: SessionSubmissions
-  readonly #workspace: string
+  readonly #queue = new JobQueue()
+  readonly #labs: OfferedLabs
   readonly #readOwn: (lab: string) => Promise<LabCode | undefined>
-  readonly #bundleSent: BundleSubmission
-  readonly #compileSent: CompileSubmission | undefined
+  readonly #buildUpload: BuildUpload
+  readonly #builds = new WeakMap<SubmittedFiles, Promise<LabCode | undefined>>()
   readonly #room: Room
   readonly #store: Store
   /** The computers that have sent a file. */
@@ -113,11 +115,10 @@ export class SessionLabs {
   #reloadCount = 0
 
   constructor(options: SessionLabsOptions, room: Room, store: Store) {
-    const { workspace, bundleFile, bundleSent, compileSent, arena } = options
-    this.#workspace = workspace
+    const { labs, workspace, bundleFile, buildUpload, arena } = options
+    this.#labs = labs
     this.#readOwn = (lab) => readLabCode(workspace, lab, bundleFile)
-    this.#bundleSent = bundleSent
-    this.#compileSent = compileSent
+    this.#buildUpload = buildUpload
     this.#room = room
     this.#store = store
     this.#computers = store.table('computers')
@@ -125,11 +126,18 @@ export class SessionLabs {
       arena,
       room,
       store,
+      this.#queue,
       (from) => this.#nameOf(from) || `number ${this.#computers.get(from)?.number ?? 0}`,
     )
-    this.#submissions = new SessionSubmissions(options.submissionLog, options.scoreSubmission)
-    const countSubmitted = (lab: string): number => this.#submissions.countParticipants(lab)
-    this.board = new SessionBoard({ ...options, countSubmitted }, room, store, () => this.#publish())
+    this.#submissions = new SessionSubmissions(options.submissionLog, options.scoreSubmission, this.#queue)
+    this.board = new SessionBoard(options, room, store, {
+      queue: this.#queue,
+      countSubmitted: (lab) => this.#submissions.countParticipants(lab),
+      onDismissed: (key, row) => this.#withdraw(key, row),
+      onRehearsalRemoved: () => this.#publish(),
+    })
+    const fetched = [...labs.keys()].filter((lab) => labs.get(lab)!.isFetched)
+    room.publishEntry(fetchedLabsEntry, fetched.length > 0 ? fetched : null)
     room.watch(removedEntry, () => this.#publish())
     // A shared file isn't saved with the session, so that choice ends with the server.
     const saved = Object.entries(room.get(shownCodeEntry) ?? {})
@@ -138,49 +146,72 @@ export class SessionLabs {
     let previous = room.get(shownCodeEntry) ?? {}
     room.watch(shownCodeEntry, (value) => {
       const current = value ?? {}
-      for (const lab of labsIn(workspace)) if (current[lab] !== previous[lab]) this.#choose(lab, current[lab])
+      for (const lab of labs.keys()) if (current[lab] !== previous[lab]) this.#choose(lab, current[lab])
       previous = current
     })
     this.#publish()
   }
 
   end(): void {
-    this.arena.end()
+    this.#queue.end()
     this.board.end()
-    this.#submissions.end()
   }
 
   /** Records the progress, the volunteered files, or the submission that a participant's computer sends. */
   async receive(work: LabWork): Promise<LabWorkReceipt> {
     const { from, lab, files, plays, submission } = work
-    const labs = labsIn(this.#workspace)
-    if (!labs.includes(lab))
-      throw new RejectedRequestError(`Unknown lab "${lab}".\nThis session has these labs: ${labs.join(', ')}.`)
+    const offered = this.#labs.get(lab)
+    if (offered === undefined) {
+      const labs = [...this.#labs.keys()].join(', ')
+      throw new RejectedRequestError(
+        `The presenter doesn't have the lab "${lab}".\nThis session has these labs: ${labs}.`,
+      )
+    }
+    if (files !== undefined) checkUpload(files)
+    if (submission !== undefined) checkUpload(...Object.values(submission.files))
     if (plays === true && !this.arena.hasArena(lab)) throw new RejectedRequestError(`Lab ${lab} doesn't have an arena.`)
     const submitter = hash('sha256', `submissions ${from}`, 'base64url')
     const stored = submission && (await this.#submit(submitter, work, submission))
     const receipt = files === undefined ? { number: 0 } : await this.#receiveFiles(work, files)
     const submitted = this.#submissions.status(submitter, mainLabOf(lab))
     const help = this.board.record(this.#keyOf('progress', from), work, Boolean(submitted?.receipts.length))
-    return { ...receipt, ...stored, submitted, ...help }
+    return { ...receipt, ...stored, submitted, ...help, checks: offered.checks }
   }
 
   /** Returns the labs that at least one participant has opened. */
   started(): SessionSummary['labs'] {
-    return labsIn(this.#workspace)
-      .filter((lab) => passedTable(this.#store, lab).size > 0)
-      .map((lab) => ({ lab }))
+    return [...this.#labs.keys()].filter((lab) => passedTable(this.#store, lab).size > 0).map((lab) => ({ lab }))
   }
 
   /** Returns undefined if the client gets the starter. All windows of a shared session get the same code for a slide. */
   async codeToRun(lab: string, { isPresenter, wantsOwn }: CodeRequest): Promise<LabCode | undefined> {
+    if (!this.#labs.has(lab)) return undefined
     const selected = this.#selected(lab)
     const getsOwn = isPresenter && (wantsOwn || this.#room.get(privateLabsEntry) !== true)
     if (selected === undefined) return await (getsOwn ? this.#readOwn(lab) : this.#sharedFiles.get(lab))
-    if (selected.files === undefined) return selected
-    const { files, ...code } = selected
-    const compiled = await this.#compileSent?.(lab, files).catch((error: unknown) => ({ problem: messageOf(error) }))
-    return { ...code, ...compiled }
+    const { files, name, className } = selected
+    if (files === undefined) return selected
+    const build = this.#builds.getOrInsertComputed(files, () => this.#build(lab, files, 'presenter', this))
+    return await build.catch((error: unknown) => {
+      this.#builds.delete(files)
+      return { name, className, problem: messageOf(error) }
+    })
+  }
+
+  #build(lab: string, files: SubmittedFiles, priority: Priority, owner: unknown): Promise<LabCode | undefined> {
+    return this.#queue.add({ priority, owner }, (context) => this.#buildUpload(lab, files, context)).result
+  }
+
+  /** Takes dismissed code off the slides and out of the arena. */
+  #withdraw(key: string, { lab, number, files }: SentRow): void {
+    this.#codeOf(lab).delete(key)
+    this.arena.remove(lab, key, files)
+    const { [lab]: choice, ...others } = this.#room.get(shownCodeEntry) ?? {}
+    if (choice === number) {
+      this.#room.changeEntry(shownCodeEntry, others)
+      this.#room.changeEntry(codeChosenEntry(lab), null)
+    }
+    this.#publish()
   }
 
   #choose(lab: string, choice: CodeChoice | undefined): void {
@@ -202,23 +233,24 @@ export class SessionLabs {
   async #submit(submitter: string, work: LabWork, submission: Submission): Promise<SubmissionOutcome> {
     const lab = mainLabOf(work.lab)
     if (work.simulated !== undefined) throw new RejectedRequestError("A rehearsal can't submit code.")
-    if (!isGraded(this.#workspace, lab)) throw new RejectedRequestError(`Lab ${lab} isn't graded.`)
+    if (this.#labs.get(lab)?.graded !== true) throw new RejectedRequestError(`Lab ${lab} isn't graded.`)
     return await this.#submissions.add(submitter, lab, submission)
   }
 
   async #receiveFiles(work: LabWork, files: SubmittedFiles): Promise<LabWorkReceipt> {
     const { from, lab, plays } = work
-    const code = await readSubmittedCode(this.#workspace, lab, files, this.#bundleSent, this.#compileSent)
+    const key = this.#keyOf('files', from)
+    const code = await this.#build(lab, files, 'participant', key)
     if (code === undefined)
       throw new RejectedRequestError(`The main file for lab ${lab} is missing.\nMake sure that you haven't renamed it.`)
     if (code.problem !== undefined && plays)
       throw new RejectedRequestError(`Your file doesn't compile: ${code.problem}\nFix the error and send it again.`)
-    const key = this.#keyOf('files', from)
     const { number, name } = this.#register(key, work)
     if (!plays) this.board.addCode(key, { lab, number, name, files })
     if (code.problem !== undefined) return { number, problem: code.problem }
-    const { module, ...withoutModule } = code
-    const stored = module === undefined ? code : { ...withoutModule, files }
+    // A compiled module takes megabytes, so we build it again if it's shown.
+    if (code.module === undefined) this.#builds.set(files, Promise.resolve(code))
+    const stored = { name: code.name, className: code.className, files }
     this.#codeOf(lab).set(key, stored)
     if (this.#selected(lab) === stored) this.#reload(lab)
     if (plays) this.arena.join(lab, key, files)
@@ -266,7 +298,7 @@ export class SessionLabs {
   }
 
   #publish(): void {
-    const labs = labsIn(this.#workspace)
+    const labs = [...this.#labs.keys()]
     const volunteers = Array.from(this.#computers, ([from, { number }]): Volunteer => {
       const submittedLabs = labs.filter((lab) => this.#codeOf(lab).has(from))
       return { id: number, name: this.#nameOf(from), number, labs: submittedLabs }

@@ -61,7 +61,7 @@ export async function serveLabCode(
 }
 
 /** Returns the lab whose code a request asks for, if the workspace has it. */
-export function requestedLab(workspace: string, { url = '' }: IncomingMessage): string | undefined {
+function requestedLab(workspace: string, { url = '' }: IncomingMessage): string | undefined {
   return labsIn(workspace).find((id) => url.split('?')[0] === `/${labCodePath(id)}`)
 }
 

@@ -131,26 +131,35 @@ export interface SentCode {
 
 /** How far a volunteer's code gets. The check stops at the first task that fails. */
 export interface CodeScore {
-  readonly tasksPassed: number
+  /** The number of tasks before that one. */
+  readonly passedInOrder: number
   readonly taskCount: number
   /** True if the code throws, hangs, or doesn't load in a core task. */
   readonly isBroken: boolean
 }
 
 export interface CodePreview {
+  /** The main file comes first. */
+  readonly files: readonly { readonly path: string; readonly lines: readonly string[] }[]
+  /** The line that caused the failure, or else where the failing task's code begins. Lines count from 1. */
+  readonly place: { readonly file: string; readonly line: number; readonly isFault: boolean }
+  /** Omitted if the code passes every task. */
+  readonly diagram?: FailureDiagram | undefined
+  readonly score: CodeScore
+}
+
+/** The lines of a {@link CodePreview} that are on the projector. */
+export interface CodeExcerpt extends Pick<CodePreview, 'diagram'> {
   readonly file: string
   readonly lines: readonly string[]
   /** The line number of `lines[0]`. */
   readonly firstLine: number
   readonly markedLine?: number | undefined
-  /** Omitted if the code passes every task. */
-  readonly diagram?: FailureDiagram | undefined
-  readonly score?: CodeScore | undefined
 }
 
 export type Spotlight = { readonly lab: string } & (
   | { readonly kind: 'progress' }
-  | { readonly kind: 'code'; readonly id: string; readonly code: CodePreview }
+  | { readonly kind: 'code'; readonly id: string; readonly code: CodeExcerpt }
   | {
       readonly kind: 'rule'
       readonly card: RuleCard
@@ -162,7 +171,7 @@ export type Spotlight = { readonly lab: string } & (
 /** Only `preview-code` has a response, which is a {@link CodePreview}. */
 export type BoardCommand =
   | { readonly action: 'show-rule'; readonly lab: string; readonly id: string; readonly question: string }
-  | { readonly action: 'show-code'; readonly id: string; readonly firstLine: number }
+  | { readonly action: 'show-code'; readonly id: string; readonly file: string; readonly firstLine: number }
   | { readonly action: 'show-progress'; readonly lab: string }
   | { readonly action: 'show-slide' }
   | { readonly action: 'preview-code' | 'dismiss-code' | 'mark-helped'; readonly id: string }

@@ -7,7 +7,7 @@ export type HelpStatus = Pick<LabWorkReceipt, 'queuePosition' | 'isHelpOffered'>
 /** `from` is read for each request, so it can be a getter. */
 type Sender = Pick<LabWork, 'from' | 'lab' | 'simulated'>
 
-export interface ReporterStatus extends HelpStatus, Pick<LabWorkReceipt, 'submitted'> {
+export interface ReporterStatus extends HelpStatus, Pick<LabWorkReceipt, 'submitted' | 'checks'> {
   /** Why the last report didn't get through. */
   readonly problem?: string | undefined
 }
@@ -16,7 +16,9 @@ export interface ReporterStatus extends HelpStatus, Pick<LabWorkReceipt, 'submit
 export class NoResponseError extends Error {}
 
 export const reportIntervalMs = 5000
-const requestTimeoutMs = 15_000
+
+/** How long to wait for a response, in ms. The server builds any files first, after those that arrived before them. */
+export const timeoutFor = ({ files }: Pick<LabWork, 'files'>): number => (files === undefined ? 15_000 : 180_000)
 
 /** Keeps one computer on the lab board while a lab is open, in a browser or in a terminal. */
 export class LabReporter {
@@ -29,8 +31,8 @@ export class LabReporter {
   #delivered: CheckResult | undefined
   #isSyncing = false
   #isInQueue = false
-  /** A receipt still holds while the server is unreachable. */
-  #submitted: ReporterStatus['submitted']
+  /** These still hold while the server is unreachable. */
+  #lasting: Pick<ReporterStatus, 'submitted' | 'checks'> = {}
 
   /** @param address the presenter's URL */
   constructor(address: string, sender: Sender, onStatus: (status: ReporterStatus) => void) {
@@ -62,10 +64,10 @@ export class LabReporter {
         `Couldn't reach the presenter at ${this.#url.host}. Check that you're on the same network.`,
       )
     const receipt = (await response.json()) as LabWorkReceipt
-    const { queuePosition, isHelpOffered, submitted } = receipt
+    const { queuePosition, isHelpOffered, submitted, checks } = receipt
     this.#isInQueue = queuePosition !== undefined
-    this.#submitted = submitted
-    this.#onStatus({ queuePosition, isHelpOffered, submitted })
+    this.#lasting = { submitted, checks }
+    this.#onStatus({ queuePosition, isHelpOffered, ...this.#lasting })
     return receipt
   }
 
@@ -80,7 +82,7 @@ export class LabReporter {
     // Safari 16 has no AbortSignal.any().
     const request = new AbortController()
     const abort = (): void => request.abort()
-    AbortSignal.timeout(requestTimeoutMs).addEventListener('abort', abort)
+    AbortSignal.timeout(timeoutFor(work)).addEventListener('abort', abort)
     this.#closed.signal.addEventListener('abort', abort)
     try {
       return await fetch(this.#url, { method: 'POST', body: JSON.stringify(work), signal: request.signal })
@@ -108,7 +110,7 @@ export class LabReporter {
         this.#delivered = needsResult ? undefined : result
       } while (result !== this.#latest)
     } catch (error) {
-      if (!this.#closed.signal.aborted) this.#onStatus({ problem: messageOf(error), submitted: this.#submitted })
+      if (!this.#closed.signal.aborted) this.#onStatus({ problem: messageOf(error), ...this.#lasting })
     } finally {
       this.#isSyncing = false
     }

@@ -329,7 +329,7 @@ export interface LabWork {
   readonly error?: string
   /** Sent by `rehearse --audience`. A failure starts out this old, so that the presenter needn't wait for it. */
   readonly simulated?: { readonly headStartMs: number }
-  /** Code for the presenter to run on the projector, keyed by file name. */
+  /** Code for the presenter to run on the projector, keyed by path. */
   readonly files?: { readonly [name: string]: string }
   /** True to enter the files in the arena as well, which requires that they compile. */
   readonly plays?: boolean
@@ -349,6 +349,8 @@ export interface LabWorkReceipt extends SubmissionOutcome {
   readonly needsResult?: boolean
   /** What this computer has submitted for the lab, or for the lab that a challenge belongs to. */
   readonly submitted?: Submitted | undefined
+  /** Identifies the presenter's checks for the lab. */
+  readonly checks?: string | undefined
 }
 
 /**

@@ -1,8 +1,9 @@
 /** The lines of a submissions log. */
 import * as v from 'valibot'
+import { safeFileName } from '../../course/labs/submission/helper-files.ts'
 import { parseJsonLine, readLog } from '../../shared/append-only-file.ts'
+import { isSourcePath } from '../labs/uploaded-files.ts'
 import { isSameText } from './identity.ts'
-import { filesSchema, findFileProblem } from './submitted-files.ts'
 
 export const logFormat = { peerlab: 'submissions', version: 2 } as const
 
@@ -27,7 +28,11 @@ const format1Fields = {
   id: v.string(),
   lab: v.string(),
   submittedAt: timestamp,
-  files: filesSchema,
+  /** These paths end up in an archive that the presenter may extract. */
+  files: v.record(
+    v.pipe(v.string(), v.regex(safeFileName)),
+    v.record(v.pipe(v.string(), v.check(isSourcePath)), v.string()),
+  ),
 }
 
 const format1Schema = v.object(format1Fields)
@@ -59,8 +64,7 @@ export function readRecords(file: string): LogContents {
     const isFormat1 = header?.version !== logFormat.version && v.is(format1Schema, saved)
     const record = isFormat1 ? { person: inferPerson(saved, contents.entries), ...saved } : saved
     if (v.is(startSchema, record)) contents.starts.push(record)
-    else if (v.is(entrySchema, record) && findFileProblem(record.lab, record.files) === undefined)
-      contents.entries.push(record)
+    else if (v.is(entrySchema, record)) contents.entries.push(record)
     else contents.skippedLines++
   }
   return contents

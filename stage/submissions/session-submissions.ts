@@ -1,9 +1,10 @@
-import { availableParallelism } from 'node:os'
+import { challengeIdOf } from '../../course/labs/challenges.ts'
 import { reportFailure } from '../../shared/contain.ts'
+import { safeLine } from '../../shared/safe-text.ts'
 import { RejectedRequestError } from '../http/parse-request.ts'
+import type { JobContext, JobQueue } from '../labs/job-queue.ts'
 import type { Score, Submission, SubmissionOutcome, Submitted } from '../protocol/submissions.ts'
 import type { SubmissionLog, Submitter, Version } from './submission-log.ts'
-import { findFileProblem } from './submitted-files.ts'
 
 /** A problem says why this machine can't score the code, in words for the participant. */
 export type ScoreResult = { readonly score: Score } | { readonly problem: string }
@@ -11,10 +12,7 @@ export type ScoreResult = { readonly score: Score } | { readonly problem: string
 export type ScoredVersion = Pick<Version, 'lab' | 'files' | 'submittedAt'>
 
 /** Grades untrusted code, so it must use a sandbox, and limit the time. Each start of a server asks for every version. */
-export type ScoreSubmission = (version: ScoredVersion, signal: AbortSignal) => Promise<ScoreResult>
-
-/** A job runs at low priority, but needs about 400 MB. */
-const maxScoringJobs = Math.min(availableParallelism(), 4)
+export type ScoreSubmission = (version: ScoredVersion, context: JobContext) => Promise<ScoreResult>
 
 /** A problem may pass, as when the laptop slept, so we try once more without being asked. */
 export const retryDelayMs = 30_000
@@ -24,38 +22,33 @@ export class SessionSubmissions {
   /** Undefined if the server doesn't save submissions, or can't read the saved ones. */
   readonly #log: SubmissionLog | undefined
   readonly #scoreSubmission: ScoreSubmission | undefined
-  /** By {@link Version.digest}. A result is undefined while its job is running. */
+  /** By {@link Version.digest}. A result is undefined until its job ends. */
   readonly #results = new Map<string, ScoreResult | undefined>()
   readonly #retried = new Set<string>()
-  /** How long we've spent on each submitter's code, in ms. */
-  readonly #scoringMs = new Map<Submitter, number>()
-  readonly #ended = new AbortController()
-  /** Each submitter gets one job at a time. */
-  readonly #beingScored = new Set<Submitter>()
+  readonly #queue: JobQueue
 
-  constructor(log: SubmissionLog | undefined, scoreSubmission: ScoreSubmission | undefined) {
+  constructor(log: SubmissionLog | undefined, scoreSubmission: ScoreSubmission | undefined, queue: JobQueue) {
     this.#log = log
     this.#scoreSubmission = scoreSubmission
-    this.#startScoring()
-  }
-
-  end(): void {
-    this.#ended.abort()
+    this.#queue = queue
+    for (const submitter of log?.submitters ?? [])
+      for (const version of submitter.versions) void this.#scoreUnlessScored(submitter, version)
   }
 
   /** Resolves with the version's number only once it's on the disk. A refusal is a {@link RejectedRequestError}. */
   async add(computer: string, lab: string, sent: Submission): Promise<SubmissionOutcome> {
     const submittedAt = new Date().toISOString()
     if (this.#log === undefined) throw new RejectedRequestError("This session can't store submissions.")
-    const problem = findFileProblem(lab, sent.files)
-    if (problem !== undefined) throw new RejectedRequestError(problem)
+    const otherLab = Object.keys(sent.files).find((id) => id !== lab && id !== challengeIdOf(lab))
+    if (otherLab !== undefined)
+      throw new RejectedRequestError(`A submission for ${lab} can't include "${safeLine(otherLab)}".`)
     const stored = await this.#log.add({ computer, lab, submittedAt }, sent).catch((error: unknown) => {
       if (error instanceof RejectedRequestError) throw error
       reportFailure('store a submission', error)
       throw new RejectedRequestError("The presenter's computer couldn't store your code, so let the presenter know.")
     })
     if (stored === undefined) return { needsChange: true }
-    this.#scoreUnlessScored(stored.digest)
+    void this.#scoreUnlessScored(this.#log.latestOn(computer), stored)
     return { version: stored.version }
   }
 
@@ -75,46 +68,22 @@ export class SessionSubmissions {
     return new Set(submitters?.map((each) => each.id.toLowerCase() || each)).size
   }
 
-  #scoreUnlessScored(digest: string): void {
-    if ('problem' in (this.#results.get(digest) ?? {})) this.#results.delete(digest)
-    this.#startScoring()
-  }
-
-  #startScoring(): void {
-    while (this.#scoreSubmission !== undefined && this.#beingScored.size < maxScoringJobs) {
-      const next = this.#findNextToScore()
-      if (next === undefined || this.#ended.signal.aborted) return
-      void this.#score(this.#scoreSubmission, ...next)
-    }
-  }
-
-  /** Picks the submitter who has used the least time, so that one's slow or many versions wait behind the others'. */
-  #findNextToScore(): [Submitter, Version] | undefined {
-    const isWaiting = ({ digest }: Version): boolean => !this.#results.has(digest)
-    const usedMs = (submitter: Submitter): number => this.#scoringMs.get(submitter) ?? 0
-    const [submitter] = (this.#log?.submitters ?? [])
-      .filter((each) => !this.#beingScored.has(each) && each.versions.some(isWaiting))
-      .sort((a, b) => usedMs(a) - usedMs(b))
-    return submitter && [submitter, submitter.versions.findLast(isWaiting)!]
-  }
-
-  async #score(scoreSubmission: ScoreSubmission, submitter: Submitter, version: Version): Promise<void> {
+  async #scoreUnlessScored(owner: Submitter | undefined, version: Version): Promise<void> {
     const { digest } = version
-    const startedAt = performance.now()
-    this.#beingScored.add(submitter)
+    const score = this.#scoreSubmission
+    if (score === undefined || (this.#results.has(digest) && !('problem' in (this.#results.get(digest) ?? {})))) return
     this.#results.set(digest, undefined)
-    const result = await scoreSubmission(version, this.#ended.signal).catch((error: unknown): ScoreResult => {
+    const job = this.#queue.add({ priority: 'score', owner, isNewestFirst: true }, (context) => score(version, context))
+    const result = await job.result.catch((error: unknown): ScoreResult => {
+      if (error instanceof RejectedRequestError) return { problem: error.message }
       // The message may have a path on this computer, so only the presenter gets it.
-      if (!this.#ended.signal.aborted) reportFailure('score a submission', error)
+      reportFailure('score a submission', error)
       return { problem: "The presenter's grader failed." }
     })
     this.#results.set(digest, result)
     if ('problem' in result && !this.#retried.has(digest)) {
       this.#retried.add(digest)
-      setTimeout(() => this.#scoreUnlessScored(digest), retryDelayMs).unref()
+      setTimeout(() => void this.#scoreUnlessScored(owner, version), retryDelayMs).unref()
     }
-    this.#scoringMs.set(submitter, (this.#scoringMs.get(submitter) ?? 0) + performance.now() - startedAt)
-    this.#beingScored.delete(submitter)
-    this.#startScoring()
   }
 }

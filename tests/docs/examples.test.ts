@@ -96,8 +96,9 @@ describe.each([...pages, ...labReadmes])('%s', (page) => {
 const yamlBlocks = pages.flatMap((page) => blocksIn(page, 'yaml'))
 
 describe('plans', () => {
-  // The tutorial's plan needs the reader's module, so tests/e2e/package runs it.
-  const plans = yamlBlocks.filter(({ page, text }) => /^agenda:/m.test(text) && page !== 'docs/module-tutorial.md')
+  // These plans need the reader's module, so tests/e2e/package and tests/cli/labs/fetch run them.
+  const ownModulePages = ['docs/module-tutorial.md', 'docs/own-workshop.md']
+  const plans = yamlBlocks.filter(({ page, text }) => /^agenda:/m.test(text) && !ownModulePages.includes(page))
   const course = readCourse()
 
   test.each(plans)('the plan under $heading in $page has no errors or warnings', ({ text }) => {

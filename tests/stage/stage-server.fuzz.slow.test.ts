@@ -103,7 +103,7 @@ async function startServer(file: string) {
     store: () => new Store(file),
     packed: import.meta.filename,
     scenario: () => Promise.reject(new Error('broken scenario')),
-    bundleSent: async () => ({ code: '' }),
+    labFiles: async () => ({ labs: [lab], files: {} }),
     arena: { labs: [lab], play: async () => '{}' },
   })
 }

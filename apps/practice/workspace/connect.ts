@@ -1,6 +1,7 @@
 /** Decides when this page syncs with the workspace that serves it. On a static site, it never does. */
 import { remotePageName, workspaceIdName } from '../../../stage/protocol/lab-workspace.ts'
 import { WorkStore, workStore } from '../../../ui/labs/code/work-store.ts'
+import { readMetaTag } from '../read-meta-tag.ts'
 import { RemoteWorkspace } from './remote-workspace.ts'
 import { WorkspaceSync, type SyncedLab, type SyncStatus } from './workspace-sync.ts'
 
@@ -56,10 +57,6 @@ export async function connectWorkspace(labs: readonly SyncedLab[]): Promise<void
   setInterval(() => poll(labs.filter(isOpen)), openLabIntervalMs)
   setInterval(() => poll(labs), allLabsIntervalMs)
   document.addEventListener('visibilitychange', () => poll(labs))
-}
-
-function readMetaTag(name: string): string | undefined {
-  return document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content
 }
 
 function isOpen({ id }: SyncedLab): boolean {

@@ -4,13 +4,8 @@ import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-browser
 import { unzipSync } from 'fflate'
 import { isUnmarkedUtf16 } from '../../../shared/decode-text.ts'
 import { parseMarkers } from '../../labs/starter/markers.ts'
+import type { LabSources } from '../../labs/workspace/module-files.ts'
 import { kGrams } from '../similarity/winnowing.ts'
-
-export interface LabSources {
-  /** The solution's files by path, with their markers. */
-  readonly solution: ReadonlyMap<string, string>
-  readonly starter: readonly string[]
-}
 
 export interface Copy {
   readonly path: string

@@ -11,7 +11,7 @@ import { CliError, ExecutionError, exitCodes } from '../../shared/failure.ts'
 import { projectRoot, workspaceRoot } from '../../shared/project.ts'
 import { createTempFolder } from '../../shared/temp-folder.ts'
 import { findCopies } from './find-copies.ts'
-import { labsIn, labSources, moduleFiles, type ModuleFiles, type Selection } from './module-files.ts'
+import { labsIn, labSources, moduleFiles, type ModuleFiles, type Selection } from '../../labs/workspace/module-files.ts'
 import type { LabTrial, TrialRequest } from './trial.ts'
 
 export interface Handout {
@@ -25,6 +25,8 @@ export interface Handout {
 export interface HandoutOptions extends Selection {
   /** Other files that students can read, by the name to show in messages. */
   readonly otherFiles?: ModuleFiles
+  /** Whether an error may suggest `--allow-solutions`. Default: true. */
+  readonly hasOverride?: boolean
 }
 
 const trialTimeoutMs = 600_000
@@ -107,7 +109,7 @@ function assertNoLeak(
   root: string,
   files: ModuleFiles,
   trials: readonly LabTrial[],
-  { otherFiles = new Map() }: HandoutOptions,
+  { otherFiles = new Map(), hasOverride = true }: HandoutOptions,
 ): string[] {
   const nameOf = (path: string): string => relative(root, path).replaceAll(sep, '/')
   const leaks: string[] = []
@@ -139,7 +141,7 @@ function assertNoLeak(
     [
       'Remove each copy, or put "// student:begin" and "// student:end" around the code to withhold. If you keep the',
       'protocol only in solutions/<lab>/ and import it by a relative path, students get the starter in its place.',
-      'To hand out these files anyway, add --allow-solutions.',
+      ...(hasOverride ? ['To hand out these files anyway, add --allow-solutions.'] : []),
     ].join('\n'),
   )
 }
@@ -150,9 +152,9 @@ function revealsSolution({ tasks }: Manifest, passed: readonly string[]): boolea
   return balance > 0 || passed.length === tasks.length
 }
 
-function workingChecks(trial: LabTrial, { includesSolutions }: Selection): string {
+function workingChecks(trial: LabTrial, { includesSolutions, hasOverride = true }: HandoutOptions): string {
   const { lab } = trial
-  const override = includesSolutions ? '' : '\nTo hand out the solution instead, add --allow-solutions.'
+  const override = includesSolutions || !hasOverride ? '' : '\nTo hand out the solution instead, add --allow-solutions.'
   if ('loadError' in trial) {
     throw new CliError(
       exitCodes.checksFailed,

@@ -6,7 +6,7 @@ import { addedModules } from '../../shared/course-contents.ts'
 import { CliError, exitCodes } from '../../shared/failure.ts'
 import { projectRoot } from '../../shared/project.ts'
 import { findCopies } from './find-copies.ts'
-import { filesIn, labsIn, labSources, resolveReference, type ModuleFiles } from './module-files.ts'
+import { filesIn, labsIn, labSources, resolveReference, type ModuleFiles } from '../../labs/workspace/module-files.ts'
 
 /** A Slidev snippet or a raw import. Unlike an ordinary import, these publish a file's text. */
 const quotedPath = /^\s*<<<\s*([^\s#{]+)|['"]([^\s'"]+)\?raw\b/gm

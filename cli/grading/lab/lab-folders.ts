@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { namesIn } from '../../../shared/list-files.ts'
-import { moduleRoots } from '../../shared/module-roots.ts'
-import { isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
+import { fetchedDir, moduleRoots } from '../../shared/module-roots.ts'
+import { findInstalledPath, isInstalled, projectRoot, workspaceRoot } from '../../shared/project.ts'
 
 export interface LabFolders {
   /** The root of the module that defines the lab: Peerlab itself, an installed package, or the author's workspace. */
@@ -39,21 +39,25 @@ export function foldersOf(lab: string): LabFolders {
  * @param only the labs to look for. Default: all.
  */
 export function manifestFiles(only?: readonly string[]): ReadonlyMap<string, string> {
-  // In a clone, labs and their manifests are edited in place. An installed package uses its own manifests, because the
-  // workspace's copies may be outdated.
+  // In a clone, labs and their manifests are edited in place. An installed or linked package uses its own
+  // manifests, because the workspace's copies may be outdated or missing.
+  const isPackage = isInstalled || findInstalledPath(workspaceRoot) !== undefined
   const [peerlab, ...others] = moduleRoots()
-  const roots = isInstalled ? [peerlab!, ...others] : [workspaceRoot, ...others]
+  const roots = isPackage ? [peerlab!, ...others] : [workspaceRoot, ...others]
   const files = new Map<string, string>()
   for (const root of new Set(roots)) {
     for (const lab of namesIn(join(root, 'labs'))) {
       if (only !== undefined && !only.includes(lab)) continue
       const file = join(root, 'labs', lab, 'manifest.json')
       // A lab directory without checks is just a student's working copy, not the lab's source.
-      const isSource = !isInstalled || root === peerlab || hasContract(root, lab)
+      const isSource = !isPackage || root === peerlab || hasContract(root, lab)
       if (isSource && !files.has(lab) && existsSync(file)) files.set(lab, file)
     }
   }
   return files
 }
+
+/** Whether the lab's checks came from a presenter's session. */
+export const isFetchedLab = (lab: string): boolean => dirname(foldersOf(lab).root) === fetchedDir
 
 const hasContract = (root: string, lab: string): boolean => existsSync(join(root, 'labs', lab, 'contract', 'index.ts'))

@@ -47,7 +47,7 @@ export class LabWatch {
     this.#nextLab = labAfter(checker.manifest, readManifests(), checker.progress)
     const session = resolveSession({})
     this.#session =
-      session && new WatchSession(session, checker.manifest.id, () => this.#send({ type: 'session-changed' }))
+      session && new WatchSession(session, checker.manifest, () => this.#send({ type: 'session-changed' }))
     this.#terminal = new WatchTerminal(context, {
       onKey: (key) => this.#onKey(key),
       onRedraw: () => this.#send({ type: 'redraw' }),

@@ -3,7 +3,9 @@ import { messageOf } from '../../../shared/contain.ts'
 import { safeText } from '../../../shared/safe-text.ts'
 import { helpLimits } from '../../../stage/protocol/lab-board.ts'
 import { LabReporter, type CheckResult, type ReporterStatus } from '../../../stage/protocol/lab-reporter.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import type { Output } from '../../shared/output.ts'
+import { trackChecks } from '../checks-digest.ts'
 import { suggestResubmitting, type LabSession } from '../room.ts'
 
 const prompts = [
@@ -16,6 +18,7 @@ const prompts = [
 export class WatchSession {
   readonly #lab: string
   readonly #reporter: LabReporter
+  readonly #compareChecks: ReturnType<typeof trackChecks>
   readonly #onChange: () => void
   /** The next request starts from these answers, so that a failed one loses nothing. */
   readonly #answers = { name: '', seat: '', question: '' }
@@ -23,7 +26,10 @@ export class WatchSession {
   #tasksPassed = 0
 
   /** @param onChange called when `notice` changes */
-  constructor({ address, from, name = '' }: LabSession, lab: string, onChange: () => void) {
+  constructor(session: LabSession, manifest: Manifest, onChange: () => void) {
+    const { address, from, name = '' } = session
+    const lab = manifest.id
+    this.#compareChecks = trackChecks(manifest, session)
     this.#lab = lab
     this.#answers.name = name
     this.#onChange = onChange
@@ -35,6 +41,15 @@ export class WatchSession {
   }
 
   get notice(): string | undefined {
+    const outdated = this.#compareChecks(this.#status.checks)
+    const notices = [
+      outdated && `${outdated}\nPress q first, and start lab watch again afterward.`,
+      this.#describeStatus(),
+    ]
+    return notices.filter(Boolean).join('\n') || undefined
+  }
+
+  #describeStatus(): string | undefined {
     const { problem, queuePosition, isHelpOffered, submitted } = this.#status
     if (problem !== undefined) return safeText(problem).split('\n')[0]
     if (queuePosition !== undefined) return `You asked for help, and you're number ${Number(queuePosition)} in line.`

@@ -45,6 +45,11 @@ const historyFile = '.peerlab/files.json'
  */
 export function updateWorkspace(dir: string, lab?: Manifest): SyncPlan {
   const { files, history } = inspect(dir, lab)
+  return updateFiles(dir, files, history)
+}
+
+/** Like {@link updateWorkspace}, for the given files. */
+export function updateFiles(dir: string, files: Files, history = readHistory(join(dir, historyFile))): SyncPlan {
   const plan = planSync(dir, files, history, () => true)
   const extended = [...applySync(dir, files, history, plan)].filter(([path]) => files.has(path))
   const file = join(dir, historyFile)

@@ -10,7 +10,8 @@ import { readText } from '../../../shared/read-text.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
 import { starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
-import { findInstalledPath, projectRoot } from '../../shared/project.ts'
+import { findInstalledPath, isInstalled, projectRoot } from '../../shared/project.ts'
+import { readLabText } from '../read-lab-text.ts'
 import { messageBoardFiles } from './message-board-files.ts'
 
 /**
@@ -87,6 +88,15 @@ export function labFiles(manifest: Manifest): [path: string, content: string | U
     labVitestFile(manifest),
     copied('manifest.json'),
   ]
+}
+
+/** A lab's tasks.md, unless it has none or students get it in the package. */
+export function taskFile(manifest: Manifest): [path: string, content: Uint8Array][] {
+  const { root } = foldersOf(manifest.id)
+  const path = `labs/${manifest.id}/tasks.md`
+  if ((isInstalled && root === projectRoot) || !existsSync(join(root, path))) return []
+  readLabText(manifest) // Throws for a misspelled heading, under which an answer would reach the students.
+  return [[path, readFileSync(join(root, path))]]
 }
 
 /** Returns the original versions of the files that a student edits, including the lab's test file. */

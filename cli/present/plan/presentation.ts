@@ -5,8 +5,11 @@ import type { DeckSlide } from '../../../course/decks/slide-ids.ts'
 import { hasLab, workshopElementId, type SlideOverrides, type Workshop } from '../../../course/decks/workshops.ts'
 import { planFilesPath, type PresentationPage } from '../../../stage/protocol/presentation.ts'
 import type { Branding } from '../../../stage/protocol/summary.ts'
+import { foldersOf } from '../../grading/lab/lab-folders.ts'
+import { readPackagedManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
+import { projectRoot } from '../../shared/project.ts'
 import { hasBuildTools } from '../course-tree/build-tools.ts'
 import { readDecks, resolveDeck, type Deck } from '../start/decks.ts'
 import { findPlan, type PlanLocation } from './find-plan.ts'
@@ -24,6 +27,13 @@ export interface Presentation {
   readonly slides: readonly ShownSlide[]
   readonly page: PresentationPage
   /** The IDs of the modules and labs in it that aren't part of Peerlab, and that therefore have to be built. */
+  readonly added: readonly string[]
+}
+
+export interface SharedLabs {
+  /** The IDs of the labs in the slides. */
+  readonly all: readonly string[]
+  /** Those of them that don't come with Peerlab. */
   readonly added: readonly string[]
 }
 
@@ -64,6 +74,18 @@ export function resolvePresentation(module: string | undefined, planName: string
   }
   const planId = plan === undefined || plan.isBuiltIn ? plan?.id : `plan-${plan.id}`
   return { deck, plan, shows: planId ?? moduleId, course, slides, page, added: addedIn(slides, plan?.workshop) }
+}
+
+/** Returns the IDs of a plan's labs, or else of the modules' labs, with their challenges. */
+export function labsOf({ plan, slides, shows }: Presentation): SharedLabs {
+  const isShown = ({ id, module, challengeOf = id }: Manifest): boolean =>
+    plan === undefined
+      ? shows === undefined || slides.some(({ source }) => source.module === module)
+      : hasLab(plan.workshop, id) || hasLab(plan.workshop, challengeOf)
+  const all = readPackagedManifests()
+    .filter(isShown)
+    .map(({ id }) => id)
+  return { all, added: all.filter((id) => foldersOf(id).root !== projectRoot) }
 }
 
 export function brandingOf({ workshop: { title, name, logo }, files }: Plan): Branding {

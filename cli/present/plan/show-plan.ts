@@ -6,8 +6,9 @@ import { fullLine, safeLine } from '../../../shared/safe-text.ts'
 import type { Context } from '../../shared/context.ts'
 import { columns, formatCount } from '../../shared/format.ts'
 import { resolveDeck } from '../start/decks.ts'
+import type { HandoutResult } from '../start/hand-out-labs.ts'
 import { builtInPlans, mainPlanIds } from './find-plan.ts'
-import { loadPresentation, type Presentation } from './presentation.ts'
+import { labsOf, loadPresentation, type Presentation } from './presentation.ts'
 import { readCourse } from './read-course.ts'
 import { readPlan } from './read-plan.ts'
 import { findUndefinedTerms } from './undefined-terms.ts'
@@ -56,6 +57,15 @@ export async function showPlan(context: Context, name: string): Promise<void> {
   warnAboutTerms(context, presentation)
   warnAboutPresses(context, presentation)
   warnAboutPlan(context, presentation)
+  const { added } = labsOf(presentation)
+  if (added.length === 0) return
+  const { handOutLabs } = await import('../start/hand-out-labs.ts')
+  warnAboutHandout(context, handOutLabs(added, { answers: false }))
+}
+
+export function warnAboutHandout({ err }: Context, result: HandoutResult | undefined): void {
+  if (result !== undefined && 'problem' in result)
+    err.line(`Warning: Participants can't fetch your labs into a terminal. ${result.problem}`)
 }
 
 function describeLength(slides: Presentation['slides']): string {

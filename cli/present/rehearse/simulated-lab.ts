@@ -1,6 +1,7 @@
 import { mistakesOf } from '../../grading/lab/contract-of.ts'
 import { findManifest } from '../../grading/lab/manifest.ts'
-import { BoardRuns, mistakeFiles } from '../board/board-runs.ts'
+import { mistakeFiles } from '../board/board-runs.ts'
+import { WorkerPool } from '../workers/worker-pool.ts'
 import { participantName } from './participant.ts'
 import { SimulatedStudent, type LabScript, type TypicalBug } from './simulated-student.ts'
 
@@ -11,7 +12,7 @@ const ticksPerAttempt = 8
 /** The simulated audience's work on one lab. */
 export class SimulatedLab {
   readonly lab: string
-  readonly #runs = new BoardRuns()
+  readonly #workers = new WorkerPool()
   #students: readonly SimulatedStudent[] = []
   #tickCount = 0
   #hasEnded = false
@@ -21,7 +22,7 @@ export class SimulatedLab {
   }
 
   async start(url: string, count: number): Promise<void> {
-    const script = await this.#writeScript().finally(() => this.#runs.close())
+    const script = await this.#writeScript().finally(() => this.#workers.close())
     if (this.#hasEnded) return
     this.#students = Array.from(
       { length: count },
@@ -48,8 +49,9 @@ export class SimulatedLab {
     const tasks = manifest.tasks.filter(({ tier }) => tier === 'core').map(({ id }) => id)
     const mistakes = (await mistakesOf(this.lab)).filter(({ task }) => tasks.includes(task))
     const bugs: TypicalBug[] = []
+    const context = { signal: new AbortController().signal, isBackground: false }
     for (const mistake of mistakes.slice(0, bugCount)) {
-      const rule = (await this.#runs.runMistake(manifest, mistake))?.details?.rule
+      const rule = await this.#workers.run('findBrokenRule', [this.lab, mistake.name], context)
       bugs.push({ failure: { task: mistake.task, rule }, files: mistakeFiles(manifest, mistake) })
     }
     return { lab: this.lab, tasks, bugs }

@@ -8,13 +8,12 @@ import type { Phone } from '../../../stage/audience/phones.ts'
 import type { StoredQuestion } from '../../../stage/audience/questions.ts'
 import { removeSimulated } from '../../../stage/audience/rehearsal.ts'
 import { passedTable, removeSimulatedWork } from '../../../stage/board/tables.ts'
-import { readBoardTasks } from '../../../stage/board/tasks.ts'
 import type { ShownSlide } from '../../../stage/session/slide-history.ts'
 import { Store } from '../../../stage/session/store.ts'
 import type { Branding } from '../../../stage/protocol/summary.ts'
 import { ExecutionError } from '../../shared/failure.ts'
 import { formatCount } from '../../shared/format.ts'
-import { workspaceRoot } from '../../shared/project.ts'
+import type { Manifest } from '../../grading/lab/manifest.ts'
 import { readStuckRules, type StuckRule } from './stuck-section.ts'
 
 /** The saved data of one workshop session. */
@@ -61,7 +60,7 @@ export interface SessionLabProgress {
 }
 
 /** @param withNames whether to include participants' names */
-export function readSession(file: string, labs: readonly string[], withNames: boolean): SessionRecord {
+export function readSession(file: string, manifests: readonly Manifest[], withNames: boolean): SessionRecord {
   const store = Store.snapshot(file)
   if (store.problem !== undefined) {
     throw new ExecutionError(
@@ -70,6 +69,7 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
     )
   }
   const simulated = removeSimulated(store)
+  const labs = manifests.map(({ id }) => id)
   const hadSimulatedWork = removeSimulatedWork(store, labs)
   const entries = store.table<unknown>('entries')
   const removed = new Set(((entries.get(removedEntry) ?? []) as readonly string[]).map((text) => text.toLowerCase()))
@@ -101,10 +101,10 @@ export function readSession(file: string, labs: readonly string[], withNames: bo
     }))
       .filter(({ text }) => isShown(text))
       .sort((a, b) => b.wanted - a.wanted),
-    labs: labs.flatMap((lab) => {
-      const passed = Array.from(passedTable(store, lab).values(), (tasks) => tasks.length)
+    labs: manifests.flatMap(({ id: lab, tasks }) => {
+      const passed = Array.from(passedTable(store, lab).values(), (ids) => ids.length)
       if (passed.length === 0) return []
-      const stuck = readStuckRules(store, lab, readBoardTasks(workspaceRoot, lab))
+      const stuck = readStuckRules(store, lab, tasks)
       return [{ lab, passed: passed.sort((a, b) => b - a), stuck }]
     }),
     arenas: labs.flatMap((lab) => readArena(store, lab, shownName)),

@@ -1,13 +1,12 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { writeAtomically } from '../../../shared/write-atomically.ts'
-import { labsIn } from '../../../stage/labs/workspace.ts'
+import { readPackagedManifests } from '../../grading/lab/manifest.ts'
 import type { Store } from '../../../stage/session/store.ts'
 import type { Context } from '../../shared/context.ts'
 import { ExecutionError, UsageError } from '../../shared/failure.ts'
 import { formatArgument, formatCount } from '../../shared/format.ts'
 import { printFailure } from '../../shared/print-failure.ts'
-import { workspaceRoot } from '../../shared/project.ts'
 import { reasonOf, sessionFiles, sessionsDir } from './saved-room.ts'
 import { readSession } from './read-session.ts'
 import { sessionPage } from './session-page.ts'
@@ -152,7 +151,7 @@ function tryReport(context: Context, session: Store): ExecutionError | undefined
 
 /** Returns the path of the HTML report. The CSV file is written next to it. */
 export function writeReport(file: string, folder: string, withNames = false, notes: readonly string[] = []): string {
-  const saved = readSession(file, labsIn(workspaceRoot), withNames)
+  const saved = readSession(file, readPackagedManifests(), withNames)
   const session = { ...saved, notes: [...saved.notes, ...notes] }
   const path = join(folder, reportName(file))
   writeAtomically(`${path}.html`, sessionPage(session))

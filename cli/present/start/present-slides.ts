@@ -10,11 +10,13 @@ import type { Context } from '../../shared/context.ts'
 import { isAdded } from '../../shared/course-contents.ts'
 import { UsageError } from '../../shared/failure.ts'
 import { formatArgument } from '../../shared/format.ts'
+import { describeMissingPackages, optionalPackages } from '../../shared/optional-packages.ts'
+import { findBrowser } from '../../shared/browser/find-browser.ts'
 import { openInBrowser } from '../../shared/browser/open-browser.ts'
 import { choosePort, probePreferredPort, retryIfPortTaken } from './choose-port.ts'
 import { presentableDecks } from './decks.ts'
 import { offerLecture } from './offer-lecture.ts'
-import { brandingOf, loadPresentation, type Presentation } from '../plan/presentation.ts'
+import { brandingOf, labsOf, loadPresentation, type Presentation } from '../plan/presentation.ts'
 import { warnAboutPlan } from '../plan/show-plan.ts'
 // Ctrl+C also ends the esbuild process with which an installed package loads modules, so we can't import this later.
 import { mentionSubmissions, reportOnStop } from '../room/report-room.ts'
@@ -106,6 +108,10 @@ async function present(context: Context, request: PresentRequest): Promise<void>
     checkShownSolutions(context, { isAllowed: answers || request.allowSolutions === true })
   }
   const shared = request.share === true ? startSharing(context, port, publicOrigin) : undefined
+  const canPrint =
+    shared !== undefined &&
+    describeMissingPackages(optionalPackages.browser) === undefined &&
+    (await findBrowser()) !== undefined
   // The presenter can start new sessions while the server is running, and each one gets its own report.
   const sessions = new Set<Store>()
   /** Returning to a presentation continues its session from memory, because the file may lack some votes. */
@@ -119,7 +125,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
   const withStore = (shown: Presentation): Presented => ({
     shows: shown.shows,
     page: shown.page,
-    handout: shared && handoutOf(context, shown, port, siteUrl),
+    handout: canPrint ? handoutOf(context, shown, port, siteUrl) : undefined,
     submissions: (session, isNew) => recorder.start(shown, session, isNew),
     store(isNew) {
       const { shows, slides, plan: shownPlan } = shown
@@ -156,6 +162,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
         entry: deck.path,
         shared,
         added,
+        sharedLabs: shared && labsOf(presentation),
         labWorkspace,
         answers,
         progress: { open },
@@ -166,6 +173,8 @@ async function present(context: Context, request: PresentRequest): Promise<void>
         if (shared !== undefined) printSharingUrls(context, port, shared, siteUrl)
         else if (isAdded(deck))
           context.out.line(`To see your changes as you save them, run: npx peerlab start ${deck.id} --edit`)
+        if (shared !== undefined && !canPrint && presentation.shows !== undefined)
+          context.out.line("The phones won't offer a PDF of the slides. To see what's missing, run: npx peerlab doctor")
         if (shared !== undefined || !answers) context.out.line(answersNote)
         await stopped
       },

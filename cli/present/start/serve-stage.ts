@@ -3,15 +3,15 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { recordingMaker } from '../../../recording/make-recordings.ts'
 import { StageServer } from '../../../stage/stage-server.ts'
 import type { App, StageOptions } from '../../../stage/stage-options.ts'
+import { readManifests } from '../../grading/lab/manifest.ts'
 import { withElapsedTime } from '../../shared/batch/progress.ts'
 import type { Context } from '../../shared/context.ts'
 import { printFailure } from '../../shared/print-failure.ts'
 import { isInstalled, offlinePackage, packedRuns, workspaceRoot } from '../../shared/project.ts'
-import { gameLabs } from '../../simulate/arena/game-labs.ts'
-import type { BoardRuns } from '../board/board-runs.ts'
 import { requireBuildTools } from '../course-tree/build-tools.ts'
 import { assembleCourse } from '../course-tree/course-tree.ts'
-import { Scorer } from '../scoring/scorer.ts'
+import type { SharedLabs } from '../plan/presentation.ts'
+import { WorkerPool } from '../workers/worker-pool.ts'
 import { AppBuilds, type Builder } from './app-builds.ts'
 import {
   builtDecks,
@@ -23,9 +23,9 @@ import {
   builtPracticeWithoutAnswers,
   showsBuildStatus,
 } from './build-decks.ts'
+import { labServices } from './lab-services.ts'
 import { answerWhileBuilding, appNames } from './progress-page.ts'
 import { warnAboutProxy } from './share.ts'
-import { starterCodeOf } from './starter-code.ts'
 import { surviveErrors } from './survive-errors.ts'
 
 export type ServeOptions = Pick<
@@ -46,6 +46,8 @@ export type ServeOptions = Pick<
 > & {
   /** The IDs of the authors' modules and labs that the slides must have. With none, the built-in decks are served. */
   readonly added?: readonly string[] | undefined
+  /** The labs that participants can fetch. */
+  readonly sharedLabs?: SharedLabs | undefined
   /** If it's false, the hints have no answers, and there's no offline package, which has the solutions. Default: true. */
   readonly answers?: boolean
   /** The app that the user will open first (default: the decks). The others are built on their first request. */
@@ -70,7 +72,16 @@ const backgroundDelayMs = 5000
 /** Serves the built decks until `work` finishes or the user presses Ctrl+C. */
 export async function withStageServer(
   context: Context,
-  { added = [], answers = true, opens = 'decks', buildMessage, progress, buildsNext = [], ...options }: ServeOptions,
+  {
+    added = [],
+    answers = true,
+    opens = 'decks',
+    buildMessage,
+    progress,
+    buildsNext = [],
+    sharedLabs,
+    ...options
+  }: ServeOptions,
   work: (url: string, stopped: Promise<unknown>) => Promise<unknown>,
 ): Promise<void> {
   if (added.length > 0) requireBuildTools(`The module ${added[0]}`)
@@ -89,11 +100,21 @@ export async function withStageServer(
   })
   if (progress === undefined) await withElapsedTime(context, builds.demand(opens).directory)
 
-  const labs = labServices()
+  const cleanup = new AbortController()
+  const workers = new WorkerPool()
+  const labs =
+    sharedLabs === undefined
+      ? { labs: new Map(readManifests().map((lab) => [lab.id, lab])) }
+      : (await import('./share-labs.ts')).shareLabs(context, workers, {
+          ...sharedLabs,
+          answers,
+          signal: cleanup.signal,
+        })
   const directoryOf = (app: App) => (): Promise<string> => builds.get(app).directory
   const server = new StageServer({
     ...options,
-    ...labs.options,
+    ...labServices(workers),
+    ...labs,
     decks: directoryOf('decks'),
     phone: directoryOf('phone'),
     practice: directoryOf('practice'),
@@ -115,7 +136,6 @@ export async function withStageServer(
     onUnexpectedProxy: () => warnAboutProxy(context),
   })
 
-  const cleanup = new AbortController()
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
   const stopped = Promise.race(signals.map((signal) => once(process, signal, { signal: cleanup.signal }))).catch(
     () => {},
@@ -139,35 +159,7 @@ export async function withStageServer(
     await Promise.race([work(`http://localhost:${options.port}/`, stopped), runBuilds().then(() => stopped), stopped])
   } finally {
     cleanup.abort()
-    await Promise.all([builds.stop(), server.close(), labs.close()])
+    await Promise.all([builds.stop(), server.close(), workers.close()])
     restoreErrorHandling()
   }
-}
-
-/** These load the compilers and the grader, so we import each one on its first use. */
-function labServices() {
-  const scorer = new Scorer()
-  let boardRuns: Promise<BoardRuns> | undefined
-  const board = (): Promise<BoardRuns> =>
-    (boardRuns ??= import('../board/board-runs.ts').then(({ BoardRuns }) => new BoardRuns()))
-  const options = {
-    starterCode: starterCodeOf,
-    bundleFile: async (...args) => await (await import('./compile-for-slide.ts')).buildForSlide(...args),
-    bundleSent: async (...args) => await (await import('../../grading/bundle-upload.ts')).bundleUpload(...args),
-    compileSent: async (...args) => await (await import('./compile-for-slide.ts')).compileUpload(...args),
-    findExample: async (...args) => await (await board()).findExample(...args),
-    previewCode: async (...args) => await (await board()).previewCode(...args),
-    scoreSubmission: scorer.score,
-    arena: {
-      labs: gameLabs().map(({ id }) => id),
-      play: async (...args) =>
-        await (await import('../../simulate/arena/play-audience-submissions.ts')).playAudienceSubmissions(...args),
-    },
-  } satisfies Partial<StageOptions>
-  async function close(): Promise<void> {
-    // Ctrl+C can interrupt the import, and then there's nothing to close.
-    const runs = await boardRuns?.catch(() => undefined)
-    await Promise.all([runs?.close(), scorer.close()])
-  }
-  return { options, close }
 }

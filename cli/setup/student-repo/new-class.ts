@@ -17,7 +17,13 @@ import {
   type Files,
 } from '../../labs/workspace/sync-files.ts'
 import { classHistoryFile, labsOf, printPaths, printPlan } from '../../labs/workspace/update-workspace.ts'
-import { labVitestFile, starterFiles, vitestConfig, vitestConfigFile } from '../../labs/workspace/workspace-files.ts'
+import {
+  labVitestFile,
+  starterFiles,
+  taskFile,
+  vitestConfig,
+  vitestConfigFile,
+} from '../../labs/workspace/workspace-files.ts'
 import { readManifests, type Manifest } from '../../grading/lab/manifest.ts'
 import { isInstalled, projectRoot } from '../../shared/project.ts'
 import { tryRemoveFolder } from '../../shared/remove-folder.ts'
@@ -25,8 +31,8 @@ import { replaceEmptyDirectory } from '../../../shared/replace-path.ts'
 import { agentsEntry, agentsFile, omitsAgentsFile } from './agents-file.ts'
 import { createRepository } from './class-git.ts'
 import { prepareHandout, type Handout } from '../../class/handout/handout.ts'
-import { filesIn, type ModuleFiles } from '../../class/handout/module-files.ts'
-import { placeholderDir, foldersOf } from '../../grading/lab/lab-folders.ts'
+import { filesIn, type ModuleFiles } from '../../labs/workspace/module-files.ts'
+import { placeholderDir } from '../../grading/lab/lab-folders.ts'
 import { parseLabList } from '../../class/parse-options.ts'
 import { allGramHashes, ownHashes, overlapFraction } from '../../class/similarity/similarity.ts'
 import {
@@ -44,7 +50,6 @@ import { referenceSources } from '../../class/similarity/lab-similarity.ts'
 import { openClassRepository, summarizePaths, updateClassRepository, type ClassRepository } from './update-class.ts'
 import { chooseAnswers, recordAnswersChoice } from '../../labs/answers-choice.ts'
 import { noAnswersFile, noAnswersNote, withoutAnswers } from '../../labs/withhold-answers.ts'
-import { readLabText } from '../../labs/read-lab-text.ts'
 
 export interface NewClassRequest {
   readonly folder: string
@@ -266,15 +271,6 @@ function classFiles(
     files.set(noAnswersFile, noAnswersNote)
   }
   return { files, readable: overlaps }
-}
-
-/** A lab's tasks.md, unless it has none or students get it in the package. */
-function taskFile(manifest: Manifest): [path: string, content: Uint8Array][] {
-  const { root } = foldersOf(manifest.id)
-  const path = `labs/${manifest.id}/tasks.md`
-  if ((isInstalled && root === projectRoot) || !existsSync(join(root, path))) return []
-  readLabText(manifest) // Throws for a misspelled heading, under which an answer would reach the students.
-  return [[path, readFileSync(join(root, path))]]
 }
 
 /**

@@ -19,6 +19,7 @@ import type { EnteredFile } from './players.ts'
 export async function bundleFiles(
   manifest: Manifest,
   files: readonly EnteredFile[],
+  concurrency = availableParallelism(),
 ): Promise<readonly ArenaEntry['script'][]> {
   const scripts: ArenaEntry['script'][] = []
   const queue = [...files.entries()]
@@ -33,7 +34,7 @@ export async function bundleFiles(
       bundler.close()
     }
   }
-  await Promise.all(Array.from({ length: availableParallelism() }, drainQueue))
+  await Promise.all(Array.from({ length: concurrency }, drainQueue))
   return scripts
 }
 

@@ -37,14 +37,13 @@ export function displayName({ name, file }: EnteredFile): string {
  * Returns the files in a player's directory, which must be a lab directory or contain one. Returns an empty list
  * otherwise.
  */
-export function playerFiles(manifest: Manifest, path: string): readonly EnteredFile[] {
+export function playerFiles(manifest: Manifest, path: string, name = playerNameForDir(path)): readonly EnteredFile[] {
   const { id } = manifest
   const candidateDirs = [path, join(path, id), join(path, 'labs', id)]
-  const find = (file: string, name: string): readonly EnteredFile[] => {
+  const find = (file: string, player: string): readonly EnteredFile[] => {
     const folder = candidateDirs.find((dir) => existsSync(join(dir, file)))
-    return folder === undefined ? [] : [{ name, folder, file }]
+    return folder === undefined ? [] : [{ name: player, folder, file }]
   }
-  const name = playerNameForDir(path)
   const folder = candidateDirs.find((dir) => hasMainFile(manifest, dir))
   const main = folder === undefined ? [] : [{ name, folder, file: mainFileIn(manifest, folder) }]
   return [...main, ...find(attackerFile, `${name} (attacker)`)]

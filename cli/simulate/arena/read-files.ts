@@ -79,7 +79,7 @@ function toEnteredFile(manifest: Manifest, path: string): EnteredFile {
 }
 
 /** Appends an unused number to each name that's a duplicate within its language. */
-function withUniqueNames(files: readonly EnteredFile[]): readonly EnteredFile[] {
+export function withUniqueNames(files: readonly EnteredFile[]): readonly EnteredFile[] {
   const taken = new Set(files.map(({ name }) => name))
   return files.map((entry, i) => {
     if (files.findIndex((other) => displayName(other) === displayName(entry)) === i) return entry

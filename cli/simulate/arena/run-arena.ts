@@ -18,7 +18,7 @@ import { readSeeds } from '../sweep/seeds.ts'
 import { renderArenaPage, isArenaPage } from './arena-page.ts'
 import { bundleFiles } from './bundle-files.ts'
 import { gameLabs } from './game-labs.ts'
-import { playArena } from './play-arena.ts'
+import { playArena, type ArenaOptions } from './play-arena.ts'
 import { displayName, type EnteredFile } from './players.ts'
 import { readFiles } from './read-files.ts'
 import { minPlayersWithoutBots, withBotOrigins, writeBots, type Bot } from './bots.ts'
@@ -58,12 +58,12 @@ export async function runArena(context: Context, request: ArenaRequest): Promise
   const { files: players, notes } = await readFiles(manifest, request.onlyBots === true ? [] : paths, folder)
   for (const note of notes) err.line(note)
   const bots = (request.bots ?? players.length < minPlayersWithoutBots) ? await writeBots(manifest, folder) : []
-  const result = await play(
-    context,
-    manifest,
-    [players, bots],
-    Array.from({ length: seeds.count }, (_, i) => seeds.at(i)),
-  )
+  let done = 0
+  const progress = new BatchProgress(context, 'runs', () => ({ parts: seeds.count, done, before: 0, failed: 0 }))
+  const result = await playFiles(manifest, [players, bots], {
+    seeds: Array.from({ length: seeds.count }, (_, i) => seeds.at(i)),
+    onPlayed: (played) => (done = played),
+  }).finally(() => progress.end())
   if (request.json === true) out.line(JSON.stringify(result))
   else showResult(context, result)
   if (page === undefined) return
@@ -74,32 +74,19 @@ export async function runArena(context: Context, request: ArenaRequest): Promise
   if (request.open === true) openInBrowser(context, page.path)
 }
 
-async function play(
-  context: Context,
+export async function playFiles(
   manifest: Manifest,
   [players, bots]: readonly [readonly EnteredFile[], readonly Bot[]],
-  seeds: readonly number[],
+  options: ArenaOptions,
 ): Promise<ArenaResult> {
-  let done = 0
-  const progress = new BatchProgress(context, 'runs', () => ({ parts: seeds.length, done, before: 0, failed: 0 }))
-  try {
-    const files = [...players, ...bots]
-    const scripts = await bundleFiles(manifest, files)
-    const entries = files.map((file, i) => ({
-      name: displayName(file),
-      isSample: i >= players.length,
-      script: scripts[i]!,
-    }))
-    const result = await playArena(manifest.id, entries, {
-      seeds,
-      onPlayed: (played) => {
-        done = played
-      },
-    })
-    return withBotOrigins(result, bots)
-  } finally {
-    progress.end()
-  }
+  const files = [...players, ...bots]
+  const scripts = await bundleFiles(manifest, files, options.concurrency)
+  const entries = files.map((file, i) => ({
+    name: displayName(file),
+    isSample: i >= players.length,
+    script: scripts[i]!,
+  }))
+  return withBotOrigins(await playArena(manifest.id, entries, options), bots)
 }
 
 function resolveGameLab(text: string | undefined): Manifest {

@@ -15,7 +15,7 @@ const steps = computed(() => [
     ? { line: link.value.host + installPath, effect: text.installPage }
     : { line: 'npm install <package file>', effect: text.installFile },
   { line: 'npx peerlab init', effect: text.init },
-  { line: link.value.command },
+  ...link.value.commands.map((line) => ({ line, effect: '' })),
 ])
 </script>
 

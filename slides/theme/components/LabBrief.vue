@@ -4,6 +4,7 @@ import { useSlideContext } from '@slidev/client'
 import { computed } from 'vue'
 import { addressEntry } from '../../../stage/protocol/messages.ts'
 import { fileOf, tasksOf } from '../../../ui/labs/labs.ts'
+import CommandWords from '../../../ui/labs/CommandWords.vue'
 import { useLabLink } from '../../../ui/labs/use-lab-link.ts'
 import { room } from '../../../ui/room/room-state.ts'
 import { strings } from '../strings.ts'
@@ -25,9 +26,7 @@ const link = useLabLink(lab)
         <li v-for="{ id, title } of coreTasks" :key="id">{{ title }}</li>
       </ol>
       <p>{{ address ? strings.lab.inSharedTerminal : strings.lab.inTerminal }}</p>
-      <code class="command-line"
-        ><span>npx peerlab lab watch {{ lab }}</span> <span v-if="address">--session {{ link.host }}</span></code
-      >
+      <code v-for="command of link.commands" :key="command" class="command-line"><CommandWords :command /></code>
     </FitContent>
     <!-- A PDF outlives the server that printed it. -->
     <figure v-if="$renderContext !== 'print'">
@@ -63,12 +62,10 @@ const link = useLabLink(lab)
   line-height: 1.3;
 }
 .lab-brief .command-line {
+  display: block;
   color: var(--tone-good);
   font-size: 30px;
   font-weight: 600;
-}
-.command-line span {
-  display: inline-block;
 }
 figure {
   display: grid;

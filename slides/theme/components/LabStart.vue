@@ -41,7 +41,8 @@ watch(
   <template v-if="workshop === undefined">
     <TerminalCommand class="lab-start" :line="command" :style="{ '--command-size': `${commandSizePx}px` }">
       <p>{{ strings.lab.watches }} <code>{{ fileOf(lab) }}</code></p>
-      <p v-if="address">{{ strings.lab.inRoom }} <code>--session {{ link.host }}</code></p>
+      <p v-if="link.commands.length > 1">{{ strings.lab.fetchFirst }} <code>{{ link.commands[0] }}</code></p>
+      <p v-else-if="address">{{ strings.lab.inRoom }} <code>--session {{ link.host }}</code></p>
       <p v-if="hasLink">
         {{ strings.lab.inBrowser }}: <a :href="link.url" target="_blank">{{ link.host }}/{{ link.path }}</a>
       </p>

@@ -1,6 +1,6 @@
 /** Runs the bundler's child process code inside the test process. */
 import { expect, test, vi } from 'vitest'
-import type { BundleMessage, BundleRequest } from '../../../cli/grading/bundle-process.ts'
+import type { BundleResponse, BundleRequest } from '../../../cli/grading/bundle-process.ts'
 import { stepCounterName } from '../../../compiler/runtime/step-name.ts'
 import { dirWith } from '../support/class.ts'
 
@@ -10,21 +10,17 @@ await import('../../../cli/grading/bundle-process.ts')
 const onRequest = on.mock.calls.find(([event]) => event === 'message')![1] as (request: BundleRequest) => void
 on.mockRestore()
 
-async function bundle(source: string, isForPlayer: boolean): Promise<BundleMessage> {
+async function bundle(source: string, isForPlayer: boolean): Promise<BundleResponse> {
   const dir = dirWith({ 'a.ts': source, 'x/@noble/own.ts': 'export function own() {}' })
   const send = Reflect.get(process, 'send')
-  const messages: BundleMessage[] = []
-  await new Promise<void>((resolve) => {
-    const collect = (message: BundleMessage): boolean => (messages.push(message) === 2 && resolve(), true)
-    Object.assign(process, { send: collect })
+  return await new Promise<BundleResponse>((resolve) => {
+    Object.assign(process, { send: resolve })
     onRequest({ folder: dir, file: 'a.ts', isForPlayer })
   }).finally(() => Object.assign(process, { send }))
-  expect(messages[0]).toBe('begun')
-  return messages[1]!
 }
 
 async function codeOf(source: string, isForPlayer: boolean): Promise<string> {
-  return ((await bundle(source, isForPlayer)) as Extract<BundleMessage, { script: unknown }>).script.code
+  return ((await bundle(source, isForPlayer)) as Extract<BundleResponse, { script: unknown }>).script.code
 }
 
 test('adds execution step counters to all student files, regardless of their paths, but not to the hash library', async () => {

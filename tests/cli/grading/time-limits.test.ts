@@ -2,7 +2,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { bundleOnce, type BundleResult } from '../../../cli/grading/bundler.ts'
+import { bundleOnce } from '../../../cli/grading/bundler.ts'
 import { TimeLimits, type TimeoutKind } from '../../../cli/grading/time-limits.ts'
 
 const limitMs = 10_000
@@ -58,33 +58,26 @@ describe('bundleOnce', () => {
     act: (child: EventEmitter, fail: (error: Error | null) => void) => void,
     signal = new AbortController().signal,
   ) {
-    let begun = 0
     const child = new EventEmitter()
     const send = (_request: object, done: (error: Error | null) => void): void => act(child, done)
-    const idleProcess = Object.assign(child, { send, kill: () => true }) as unknown as ChildProcess
-    const attempt = bundleOnce('folder', 'a.ts', {
-      signal,
-      isForPlayer: false,
-      onBegin: () => void begun++,
-      idleProcess,
-    })
-    return attempt.then((response: BundleResult) => [response, begun])
+    const bundler = Object.assign(child, { send }) as unknown as ChildProcess
+    return bundleOnce(bundler, { folder: 'folder', file: 'a.ts', isForPlayer: false }, signal)
   }
 
   test("bundleOnce() returns the bundler process's first response, or an explanation if the process fails", async () => {
     const problem = { problem: 'a.ts:1: what?' }
     const answering = bundle((child, done) => {
       done(null)
-      for (const result of ['begun', problem, { problem: 'late' }]) child.emit('message', result)
+      for (const result of [problem, { problem: 'late' }]) child.emit('message', result)
     })
-    expect(await answering).toEqual([problem, 1])
+    expect(await answering).toEqual(problem)
     for (const [act, processFailure] of [
       [(child: EventEmitter) => child.emit('close', 7, null), 'the process exited with code 7'],
       [(child: EventEmitter) => child.emit('close', null, 'SIGKILL'), 'the process exited with SIGKILL'],
       [(child: EventEmitter) => child.emit('error', new Error('no memory')), 'no memory'],
       [(_: EventEmitter, fail: (error: Error) => void) => fail(new Error('channel closed')), 'channel closed'],
     ] as const)
-      expect(await bundle(act)).toMatchObject([{ processFailure }, 0])
+      expect(await bundle(act)).toMatchObject({ processFailure })
   })
 
   test("bundling gives up when it's canceled or after one minute", async () => {
@@ -93,10 +86,10 @@ describe('bundleOnce', () => {
     const controller = new AbortController()
     const attempts = [bundle(() => undefined, controller.signal), bundle(() => undefined, AbortSignal.abort())]
     controller.abort()
-    for (const attempt of attempts) expect(await attempt).toEqual([{ processFailure: 'it was canceled' }, 0])
+    for (const attempt of attempts) expect(await attempt).toEqual({ processFailure: 'it was canceled' })
     const silent = bundle(() => undefined)
     expect(vi.getTimerCount()).toBe(1)
     vi.advanceTimersByTime(60_000)
-    expect(await silent).toMatchObject([{ processFailure: 'it timed out after 60 s' }, 0])
+    expect(await silent).toMatchObject({ processFailure: 'it timed out after 60 s' })
   })
 })

@@ -95,7 +95,6 @@ export async function onFakeMachine(body: (machine: Machine) => Promise<void>): 
     const send = (request: BundleRequest): void =>
       queueMicrotask(() => {
         const reaction = reactionTo(`bundle ${basename(request.file)}`, request)
-        child.emit('message', 'begun')
         if (reaction === 'works') child.emit('message', { script: { code: machine.code, map: {} } })
         else if (reaction === 'dies') child.emit('close', 1, null)
         else if (reaction === 'runs out of memory') runOutOfMemory(child)

@@ -19,7 +19,7 @@ const copySuffix = '?workspace'
 /**
  * These modules don't depend on the workspace. Sharing them lets tests spy on `Grader` and use `instanceof` on errors.
  */
-const shared = /^(?:grading\/(?!lab\/|bundle-upload)|shared\/(?:failure|format|output)\.ts)/
+const shared = /^(?:grading\/(?!lab\/)|shared\/(?:failure|format|output)\.ts)/
 
 registerHooks({
   resolve(specifier, context, next) {

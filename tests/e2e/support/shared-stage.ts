@@ -3,7 +3,8 @@ import { inject } from 'vitest'
 import { starterCodeOf } from '../../../cli/present/start/starter-code.ts'
 import { workspaceRoot } from '../../../cli/shared/project.ts'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
-import { bundleUpload } from '../../../cli/grading/bundle-upload.ts'
+import { readManifests } from '../../../cli/grading/lab/manifest.ts'
+import { WorkerPool } from '../../../cli/present/workers/worker-pool.ts'
 import { recordingMaker } from '../../../recording/make-recordings.ts'
 import { StageServer } from '../../../stage/stage-server.ts'
 import type { Presented } from '../../../stage/stage-options.ts'
@@ -23,7 +24,11 @@ export async function serveDeck(presented: Presented, port: number): Promise<Sta
     record: recordingMaker(),
     runLive: async () => ({}),
     bundleFile: bundleForSlide,
-    bundleSent: bundleUpload,
+    buildUpload(lab, files, context) {
+      const workers = new WorkerPool()
+      return workers.run('buildUpload', [lab, files], context).finally(() => workers.close())
+    },
+    labs: new Map(readManifests().map((lab) => [lab.id, lab])),
     workspace: workspaceRoot,
     port,
     entry: 'slides.md',

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, inject, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { readStuckRules, stuckSection } from '../../../cli/present/room/stuck-section.ts'
 import { SessionBoard, type BoardOptions } from '../../../stage/board/session-board.ts'
-import { readBoardTasks } from '../../../stage/board/tasks.ts'
+import { JobQueue } from '../../../stage/labs/job-queue.ts'
 import {
   compileRule,
   helpQueueEntry,
@@ -15,9 +15,11 @@ import { isPresenterOnly, slidePositionEntry, type LabWork } from '../../../stag
 import { Room } from '../../../stage/session/room.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { createTempDir } from '../../support/temp-dir.ts'
+import { offeredLabs } from '../support/room.ts'
 
 const lab = '03-gossip'
-const workspace = inject('starterWorkspace')
+const labs = offeredLabs([lab])
+const { tasks } = labs.get(lab)!
 const failing = (rule?: string) => ({ passed: ['deliver', 'spread'], failure: { task: 'once', rule } })
 const echo = failing('gossip/no-echo')
 const twice = failing('gossip/deliver-once')
@@ -30,7 +32,8 @@ afterEach(() => void vi.useRealTimers())
 
 function open(store = new Store(), options: Partial<BoardOptions> = {}) {
   const room = new Room(() => true, store)
-  const board = new SessionBoard({ workspace, ...options }, room, store, () => {})
+  const host = { queue: new JobQueue(1), countSubmitted: () => 0, onDismissed() {}, onRehearsalRemoved() {} }
+  const board = new SessionBoard({ labs, ...options }, room, store, host)
   const online = new Set<string>()
   function send(from: string, work: Partial<LabWork> = {}) {
     online.add(from)
@@ -129,7 +132,6 @@ describe('being stuck', () => {
     send('b', { ...failing('mine/other'), help })
     wait(6)
     await vi.advanceTimersByTimeAsync(200)
-    const tasks = readBoardTasks(workspace, lab)
     const labels = ['Fails “Be kind”', `Fails “${tasks[2]!.title}”`]
     expect(room.get(helpQueueEntry)!.map(({ label }) => label)).toEqual(labels)
     expect(readStuckRules(store, lab, tasks).map(({ label }) => label)).toEqual(expect.arrayContaining(labels))
@@ -143,7 +145,7 @@ describe('being stuck', () => {
     wait(6)
     send('b', fixed)
     wait(2)
-    const rules = readStuckRules(store, lab, readBoardTasks(workspace, lab))
+    const rules = readStuckRules(store, lab, tasks)
     expect(rules.map(({ rule, minutes, recovered }) => [rule, minutes.map(Math.round), recovered])).toEqual([
       ['gossip/no-echo', [6, 8], 1],
       ['<b>', [8], 0],
@@ -181,15 +183,32 @@ describe('the projector', () => {
   test('gets only the chosen lines of the version that the presenter previewed', async () => {
     const lines = Array.from({ length: 30 }, (_, i) => `line ${i + 1}`)
     const { board, room, view, wait } = open(undefined, {
-      previewCode: async () => ({ file: 'a.ts', lines, firstLine: 1 }),
+      previewCode: async () => ({
+        files: [
+          { path: 'a.ts', lines: ['main'] },
+          { path: 'lib/b.ts', lines },
+        ],
+        place: { file: 'a.ts', line: 6, isFault: true },
+      }),
     })
     board.addCode('a', { lab, number: 1, name: 'Ann', files: { 'a.ts': 'first' } })
     wait(0.5)
-    const command = { action: 'show-code', id: view().sentCode[0]!.id, firstLine: 5 } as const
+    const command = { action: 'show-code', id: view().sentCode[0]!.id, file: 'lib/b.ts', firstLine: 5 } as const
     await board.run(command)
-    expect(room.get(spotlightEntry)).toMatchObject({ code: { lines: lines.slice(4, 15) } })
+    expect(room.get(spotlightEntry).code).toEqual({ file: 'lib/b.ts', lines: lines.slice(4, 15), firstLine: 5 })
     board.addCode('a', { lab, number: 1, name: 'Ann', files: { 'a.ts': 'second' } })
     await expect(board.run(command)).rejects.toThrow('Preview it again')
+  })
+
+  test('loses code that the presenter dismisses', async () => {
+    const previewCode = async () => ({ files: [{ path: 'a.ts', lines: ['rude'] }], place: {} })
+    const { board, room, view, wait } = open(undefined, { previewCode })
+    board.addCode('a', { lab, number: 1, name: 'Ann', files: {} })
+    wait(0.5)
+    const { id } = view().sentCode[0]!
+    await board.run({ action: 'show-code', id, file: 'a.ts', firstLine: 1 })
+    await board.run({ action: 'dismiss-code', id })
+    expect(room.get(spotlightEntry)).toBeUndefined()
   })
 })
 
@@ -226,7 +245,7 @@ describe('asking for help', () => {
   test.each([
     ['has checked nothing', {}, 'Task 1, deliver'],
     ['hasn’t checked the next task', { passed: ['deliver'], failure: null }, 'Task 2, spread'],
-    ['has passed every task', { passed: readBoardTasks(workspace, lab).map(({ id }) => id), failure: null }, ''],
+    ['has passed every task', { passed: tasks.map(({ id }) => id), failure: null }, ''],
   ])('counts a requester who %s as stuck', (_, work, tasks) => {
     const { send, wait, view } = open()
     send('a', { ...work, help })
@@ -289,7 +308,7 @@ test("scores each volunteer's latest code once, even if another check fails", as
   vi.spyOn(console, 'error').mockImplementation(() => {})
   const previewCode = vi.fn(async (_lab: string, { text }) => {
     if (text === '') throw new Error('No sandbox')
-    return { file: 'a.ts', lines: [], firstLine: 1, score: { tasksPassed: text.length, taskCount: 9, isBroken: false } }
+    return { score: { passedInOrder: text.length, taskCount: 9, isBroken: false } }
   })
   const { board, view } = open(undefined, { previewCode })
   for (const [number, text] of [
@@ -300,8 +319,23 @@ test("scores each volunteer's latest code once, even if another check fails", as
   ])
     board.addCode(String(number), { lab, number, name: '', files: { text } })
   await vi.advanceTimersByTimeAsync(10_000)
-  expect(view().sentCode.map(({ score }) => score?.tasksPassed)).toEqual([undefined, 3, 2])
+  expect(view().sentCode.map(({ score }) => score?.passedInOrder)).toEqual([undefined, 3, 2])
   expect(previewCode).toHaveBeenCalledTimes(3)
+})
+
+test('the code that the presenter opens is checked at once, and dismissed code never is', async () => {
+  const previewCode = vi.fn(() => new Promise(() => {}))
+  const { board, view } = open(undefined, { previewCode })
+  for (const number of [1, 2, 3]) board.addCode(String(number), { lab, number, name: '', files: { number } })
+  await vi.advanceTimersByTimeAsync(200)
+  const [first, second, third] = view().sentCode
+  void board.run({ action: 'preview-code', id: third.id })
+  for (const { id } of [second, first]) await board.run({ action: 'dismiss-code', id })
+  await vi.advanceTimersByTimeAsync(200)
+  expect(previewCode.mock.calls.map(([, { number }, { signal }]) => [number, signal.aborted])).toEqual([
+    [1, true],
+    [3, false],
+  ])
 })
 
 describe('the saved session', () => {

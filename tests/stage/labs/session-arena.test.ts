@@ -10,6 +10,7 @@ import {
   type ArenaState,
   type LabWork,
 } from '../../../stage/protocol/messages.ts'
+import { labBoardPath, labBoardsEntry } from '../../../stage/protocol/lab-board.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { openRoom } from '../support/room.ts'
 
@@ -21,8 +22,6 @@ async function arenaRoom(play: ArenaRunner['play'], store = new Store()) {
     labs: [lab, '04-partitions'],
     arena: { labs: [lab], play },
     store: () => store,
-    bundleSent: async (_lab, files) =>
-      Object.values(files).includes('{') ? { problem: 'Unexpected end' } : { code: '' },
   })
   onTestFinished(room.close)
   return {
@@ -102,9 +101,24 @@ test('saves the standings without their replays, and updates them when the prese
   await expect.poll(() => store.table('standings').get(lab)).toEqual(standingsOf('number 1'))
 })
 
+test('dismissed code leaves the arena, unless its author joined with other code', async () => {
+  const room = await arenaRoom(async (_lab, players) => JSON.stringify(players.map(({ name }) => name)))
+  const presenter = await room.presenter()
+  for (const name of ['Ann', 'Bo']) await room.send({ from: name, name, files: file, plays: true })
+  await room.send({ from: 'Ann', files: file })
+  await room.send({ from: 'Bo', files: { 'tit-for-tat.ts': '// an experiment' } })
+  const [{ sentCode }] = await presenter.until((all) => all[0]?.sentCode.length === 2, labBoardsEntry)
+  for (const { id } of sentCode) {
+    const body = JSON.stringify({ action: 'dismiss-code', id })
+    await fetch(room.url + labBoardPath, { method: 'POST', body, headers: { cookie: room.presenterCookie } })
+  }
+  await presenter.until((state?: ArenaState) => state?.players === 1 && !state.isPlaying, arenaEntry(lab))
+  expect(await (await room.table()).json()).toEqual(['Bo'])
+})
+
 test('closing the server stops the match in progress and starts no other', async () => {
   const matches: Promise<unknown>[] = []
-  const room = await arenaRoom(async (_lab, _players, _seeds, signal) => {
+  const room = await arenaRoom(async (_lab, _players, _seeds, { signal }) => {
     matches.push(once(signal, 'abort'))
     await matches.at(-1)
     throw new Error('stopped')

@@ -1,6 +1,6 @@
 import { appendFileSync, cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, inject, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
 import { reportProgress } from '../../../cli/labs/room.ts'
 import { projectRoot, workspaceRoot } from '../../../cli/shared/project.ts'
@@ -11,9 +11,8 @@ import { unusedPort } from '../../cli/support/ports.ts'
 import { openRoom } from '../support/room.ts'
 
 test('`lab send` and `lab check` report progress to the workshop session, and ignore reporting errors after the server stops', async () => {
-  const room = await openRoom()
+  const room = await openRoom({ labs: ['00-hello'] })
   const labs = join('labs', '00-hello')
-  copyDirectory(join(inject('starterWorkspace'), labs), join(room.folder, labs))
   cpSync(join(projectRoot, 'solutions', '00-hello', 'hello.ts'), join(workspaceRoot, labs, 'hello.ts'))
   const lab = (...args: readonly string[]) => call(['lab', ...args])
   const presenter = await room.presenter()

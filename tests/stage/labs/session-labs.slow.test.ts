@@ -1,16 +1,19 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { labServices } from '../../../cli/present/start/lab-services.ts'
+import { WorkerPool } from '../../../cli/present/workers/worker-pool.ts'
 import { summaryPath, labCodePath, labEntry, labWorkPath, shownCodeEntry } from '../../../stage/protocol/messages.ts'
 import { volunteersEntry, type LabWork, type Volunteer } from '../../../stage/protocol/messages.ts'
 import type { LabCode } from '../../../compiler/labs/lab-code.ts'
-import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
+import { codeChosenEntry, labBoardPath, labBoardsEntry, labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import { Store } from '../../../stage/session/store.ts'
-import { openRoom } from '../support/room.ts'
+import { offeredLabs, openRoom } from '../support/room.ts'
 
 const lab = '03-gossip'
 const file = (value: string) => ({
-  'gossip.ts': `import { value } from './helper.ts'\nexport class Gossip { ${value} }`,
+  'gossip.ts': `import { value } from './lib/helper.ts'\nexport class Gossip { ${value} }`,
 })
 
+const workers = new WorkerPool()
 let room: Awaited<ReturnType<typeof openRoom>>
 let presenter: Awaited<ReturnType<typeof room.presenter>>
 
@@ -23,14 +26,19 @@ const fetchCode = ({ url }: typeof room, cookie = '') => fetch(`${url}/${labCode
 const served = async () => (await (await fetchCode(room)).json()) as LabCode
 
 beforeAll(async () => {
-  room = await openRoom({ labs: [lab], starterCode: async () => ({ name: 'starter', className: 'Gossip' }) })
+  const { buildUpload } = labServices(workers)
+  room = await openRoom({
+    labs: [lab],
+    buildUpload,
+    starterCode: async () => ({ name: 'starter', className: 'Gossip' }),
+  })
   presenter = await room.presenter()
 })
-afterAll(() => room.close())
+afterAll(() => Promise.all([room.close(), workers.close()]))
 
 test("the server serves the selected volunteer's code, and returns to the starter when the volunteer is deselected", async () => {
   const session = (await (await fetchCode(room, room.presenterCookie)).json()) as LabCode
-  const files = { ...file('first() { return value }'), 'helper.ts': 'export const value = 7' }
+  const files = { ...file('first() { return value }'), 'lib/helper.ts': 'export const value = 7' }
   expect(await postWork({ files, name: 'Ann' })).toEqual({ status: 200, text: '{"number":1}' })
   const [ann] = (await presenter.until((all) => all?.length === 1, volunteersEntry)) as Volunteer[]
   expect(ann).toMatchObject({ name: 'Ann', labs: [lab] })
@@ -50,11 +58,11 @@ test("the server serves the selected volunteer's code, and returns to the starte
 
 test('serves a compiled submission without keeping the module in the saved session', async () => {
   const compiled: string[] = []
-  const compileSent = async (_lab: string, files: Readonly<Record<string, string>>) => {
+  const buildUpload = async (_lab: string, files: Readonly<Record<string, string>>) => {
     compiled.push(files['gossip.rs']!)
-    return { name: 'gossip.rs', source: files['gossip.rs']!, module: `module ${compiled.length}` }
+    return { name: 'gossip.rs', className: 'Gossip', source: files['gossip.rs']!, module: `module ${compiled.length}` }
   }
-  const own = await openRoom({ labs: [lab], compileSent })
+  const own = await openRoom({ labs: [lab], buildUpload })
   onTestFinished(() => own.close())
   const window = await own.presenter()
   expect((await postWork({ files: { 'gossip.rs': 'fn a() {}' } }, own.url)).status).toBe(200)
@@ -66,14 +74,51 @@ test('serves a compiled submission without keeping the module in the saved sessi
     source: 'fn a() {}',
     module: 'module 2',
   })
+  await fetchCode(own)
+  expect(compiled, 'every window gets the same build').toHaveLength(2)
 })
+
+test("runs a volunteer's code for a lab that the presenter's workspace has no copy of", async () => {
+  const own = await openRoom({ offered: offeredLabs([lab]) })
+  onTestFinished(own.close)
+  await postWork({ files: { 'gossip.ts': 'mine' } }, own.url)
+  await (await own.presenter()).sendRaw(JSON.stringify({ entry: [shownCodeEntry, { [lab]: 1 }] }))
+  expect(await (await fetchCode(own)).json()).toMatchObject({ code: 'mine' })
+})
+
+test("dismissed code leaves the slides, and the volunteer's next code doesn't take its place", async () => {
+  const own = await openRoom({ labs: [lab], starterCode: async () => ({ name: '', className: '', code: 'starter' }) })
+  onTestFinished(own.close)
+  const window = await own.presenter()
+  for (const from of ['Ann', 'Bo']) await postWork({ from, name: from, files: { 'gossip.ts': from } }, own.url)
+  window.send(codeChosenEntry(lab), true)
+  await window.sendRaw(JSON.stringify({ entry: [shownCodeEntry, { [lab]: 1 }] }))
+  const [{ sentCode }] = await window.until((all) => all[0]?.sentCode.length === 2, labBoardsEntry)
+  const body = JSON.stringify({ action: 'dismiss-code', id: sentCode[0].id })
+  await fetch(own.url + labBoardPath, { method: 'POST', body, headers: { cookie: own.presenterCookie } })
+  expect(await window.until((all) => all.length === 1, volunteersEntry)).toMatchObject([{ name: 'Bo' }])
+  expect(window.state.has(codeChosenEntry(lab)), 'the demo picks the best code again').toBe(false)
+  await postWork({ from: 'Ann', files: { 'gossip.ts': 'again' } }, own.url)
+  expect(await (await fetchCode(own)).json()).toMatchObject({ code: 'starter' })
+})
+
+test.each(['../escaped.ts', '.hidden/a.ts', 'notes.txt', 'a\\b.ts', 'Gossip.ts', 'a.rs/b.rs'])(
+  'the projector, the arena, and a submission all refuse the file %s by name',
+  async (path) => {
+    const own = await openRoom({ labs: [lab], arena: { labs: [lab], play: async () => '{}' } })
+    onTestFinished(own.close)
+    const files = { 'gossip.ts': '', 'a.rs': '', [path]: '' }
+    const uses = [{ files }, { files, plays: true }, { submission: { name: 'Ada', files: { [lab]: files } } }]
+    const refusal = { status: 409, text: expect.stringContaining(`"${path}"`) }
+    expect(await Promise.all(uses.map((work) => postWork(work, own.url)))).toEqual([refusal, refusal, refusal])
+  },
+)
 
 test('says why a submission doesn’t compile, including imports of the presenter’s files', async () => {
   const submissions = [
-    [{ files: file('first() { return value }') }, 'gossip.ts:1:23: can\'t import "./helper.ts"'],
+    [{ files: file('first() { return value }') }, 'gossip.ts:1:23: can\'t import "./lib/helper.ts"'],
     [{ files: { 'gossip.ts': "import '../../../stage/room.ts'" } }, 'may import only'],
     [{ files: { 'gossip.ts': "import 'node:fs'" } }, 'may import only'],
-    [{ files: { 'gossip.ts': "import './../escaped.ts'", '../escaped.ts': '' } }, 'may import only'],
     [{ files: { 'gossip.ts': '{'.repeat(40_000) } }, 'brackets'],
     [{ files: { 'gossip.ts': 'class {' } }, 'gossip.ts:1:'],
   ] as const
@@ -87,7 +132,7 @@ test('rejects an invalid request with a reason', async () => {
   const invalidRequests = [
     [{ files: { 'other.ts': '' } }, 'missing'],
     [{ files: { 'gossip.ts': ' '.repeat(200_000) } }, 'too long'],
-    [{ lab: '../..' }, 'Unknown lab'],
+    [{ lab: '../..' }, "doesn't have the lab"],
     ['{', 'Invalid request'],
   ] as const
   const responses = await Promise.all(invalidRequests.map(([work]) => postWork(work)))
@@ -115,7 +160,7 @@ test("a participant can't see another participant's progress by using the same n
 
 test("the saved session doesn't link a computer's progress to the name on its submission", async () => {
   const store = new Store()
-  const session = await openRoom({ labs: [lab], store: () => store, bundleSent: async () => ({ code: '' }) })
+  const session = await openRoom({ labs: [lab], store: () => store })
   onTestFinished(session.close)
   await postWork({ from: 'shy', name: 'Bo', passed: [] }, session.url)
   await postWork({ name: 'Dana', passed: ['spread'] }, session.url)

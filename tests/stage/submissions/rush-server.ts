@@ -1,7 +1,9 @@
 /** A shared server without slides, for the rush test and its benchmark. `startServer()` runs it as a child process. */
 import '../../../cli/present/start/end-with-parent.ts'
 import { open, type FileHandle } from 'node:fs/promises'
-import { Scorer } from '../../../cli/present/scoring/scorer.ts'
+import { readManifests } from '../../../cli/grading/lab/manifest.ts'
+import { labServices } from '../../../cli/present/start/lab-services.ts'
+import { WorkerPool } from '../../../cli/present/workers/worker-pool.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { StageServer } from '../../../stage/stage-server.ts'
 import { SubmissionLog } from '../../../stage/submissions/submission-log.ts'
@@ -20,7 +22,7 @@ const block = (event: string) => (): Promise<never> => {
 }
 const unused = (): Promise<never> => Promise.reject(new Error('This server only takes submissions.'))
 
-const sandbox = new Scorer()
+const workers = new WorkerPool()
 
 if (disk === 'stalled') {
   await using file = await open(import.meta.filename)
@@ -37,8 +39,9 @@ const server = new StageServer({
   record: unused,
   runLive: unused,
   bundleFile: unused,
-  bundleSent: unused,
-  scoreSubmission: scorer === 'sandbox' ? sandbox.score : block('scoring'),
+  buildUpload: unused,
+  labs: new Map(readManifests().map((lab) => [lab.id, lab])),
+  scoreSubmission: scorer === 'sandbox' ? labServices(workers).scoreSubmission : block('scoring'),
   store: () => new Store(sessionFile),
   submissions: () => new SubmissionLog(`${sessionFile}.submissions`),
   workspace,
@@ -47,7 +50,7 @@ const server = new StageServer({
   shared: { key, host: () => '127.0.0.1' },
 })
 async function stop(): Promise<void> {
-  await Promise.all([server.close(), sandbox.close()])
+  await Promise.all([server.close(), workers.close()])
   process.exit()
 }
 process.once('SIGTERM', () => void stop())

@@ -1,6 +1,7 @@
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { JobQueue } from '../../../stage/labs/job-queue.ts'
 import { labBoardsEntry } from '../../../stage/protocol/lab-board.ts'
 import { labWorkPath } from '../../../stage/protocol/messages.ts'
 import { describeImprovement } from '../../../stage/protocol/submissions.ts'
@@ -183,7 +184,7 @@ test("a challenge's page submits its lab", async () => {
 test.each([
   ['no name', { name: ' \u202e' }, 'A submission needs your name.'],
   ['a long ID', { id: 'x'.repeat(101) }, 'Your ID has 101 characters, but the limit is 100.'],
-  ['no files', { files: {} }, 'A submission needs 1 to 100 files, but this one has 0.'],
+  ['no files', { files: {} }, 'You can send 1 to 100 files, but these are 0.'],
   ['another lab', { files: { '05-eclipse': { 'a.ts': '' } } }, `can't include "05-eclipse"`],
   ['a path that leaves the lab', { files: { [lab]: { '../bob/gossip.ts': '' } } }, "isn't a valid name"],
   ['an archive', { files: { [lab]: { 'more.zip': '' } } }, "isn't a valid name"],
@@ -268,7 +269,7 @@ test("a grader's failure gives no score, and its message stays with the presente
 test('scoring that failed is tried once more after a while, and whenever the code is submitted again', async () => {
   vi.useRealTimers().useFakeTimers({ toFake: ['setTimeout'] })
   const scorer = vi.fn<typeof scoreSubmission>().mockResolvedValue({ problem: 'Asleep.' })
-  const session = new SessionSubmissions(submissions(), scorer)
+  const session = new SessionSubmissions(submissions(), scorer, new JobQueue())
   const submit = () => session.add('one', lab, { name: 'Ada', files: filesOf('10') })
   await submit()
   await vi.advanceTimersByTimeAsync(10 * retryDelayMs)
@@ -283,18 +284,6 @@ test("a version that can't be scored doesn't hide the reminder to submit again, 
   const scored = { score: scoreOf(20) }
   expect(describeImprovement(6, [{ problem: 'No Go.' }, scored])).toContain('6 instead of 2')
   expect(describeImprovement(6, [{}, scored])).toBeUndefined()
-})
-
-test("one participant's many versions wait behind another's first", async () => {
-  const running = []
-  const { submit } = await open({
-    scoreSubmission: ({ files }) => new Promise((resolve) => running.push({ files, resolve })),
-  })
-  for (let points = 1; points <= 3; points++) await submit('one', String(points))
-  await submit('two', '99')
-  running[0].resolve({ score: scoreOf(1) })
-  await submit('two', '99')
-  expect(running.slice(0, 2).map(({ files }) => files)).toEqual([filesOf('1'), filesOf('99')])
 })
 
 test('format 1 keeps every version, and another name or another ID is another person', () => {

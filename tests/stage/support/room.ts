@@ -1,10 +1,9 @@
 import { once } from 'node:events'
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { inject } from 'vitest'
 import { WebSocket, type ClientOptions } from 'ws'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
-import { createUploadBundler } from '../../../cli/grading/bundle-upload.ts'
 import { bundleForSlide } from '../../../compiler/labs/bundle-for-slide.ts'
 import {
   participantPath,
@@ -22,17 +21,28 @@ import { createTempDir } from '../../support/temp-dir.ts'
 
 const key = 'the-leaders-key'
 
-/** The timeouts are generous because other tests may be keeping the machine busy. */
-const bundleSent = createUploadBundler({ concurrency: 3, timeoutMs: 60_000, contendedTimeoutMs: 60_000 })
+/** Stands in for the bundler. Only a file that's just `{` fails to compile. */
+const buildUpload: StageOptions['buildUpload'] = async (_lab, files) => ({
+  name: Object.keys(files)[0]!,
+  className: 'Lab',
+  ...(Object.values(files).includes('{') ? { problem: 'Unexpected end' } : { code: Object.values(files).join() }),
+})
 
-export interface RoomOptions extends Partial<StageOptions> {
+export function offeredLabs(ids: readonly string[]): StageOptions['labs'] {
+  const read = (id: string) => readFileSync(join(inject('starterWorkspace'), 'labs', id, 'manifest.json'), 'utf8')
+  return new Map(ids.map((id) => [id, JSON.parse(read(id))]))
+}
+
+export interface RoomOptions extends Partial<Omit<StageOptions, 'labs'>> {
   readonly labs?: readonly string[]
+  /** The labs that the session offers. Default: `labs`. */
+  readonly offered?: StageOptions['labs']
   /** Extra files to serve, in addition to an empty index.html. */
   readonly files?: { readonly [path: string]: string | Uint8Array }
 }
 
 /** Starts a shared server with no slides, and returns helpers that act as presenter windows and phones. */
-export async function openRoom({ labs = [], files = {}, ...options }: RoomOptions = {}) {
+export async function openRoom({ labs = [], offered, files = {}, ...options }: RoomOptions = {}) {
   const folder = createTempDir()
   for (const [path, text] of Object.entries({ 'index.html': '<head></head>', ...files })) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
@@ -50,7 +60,8 @@ export async function openRoom({ labs = [], files = {}, ...options }: RoomOption
     record: async () => undefined,
     runLive: async () => ({}),
     bundleFile: bundleForSlide,
-    bundleSent,
+    buildUpload,
+    labs: offered ?? offeredLabs(labs),
     workspace: folder,
     port,
     entry: 'slides.md',

@@ -25,12 +25,12 @@ export function useLabBeats({ lab, problem }: Pick<Player, 'lab' | 'problem'>): 
   const failedIds = reactive(new Set<number>())
 
   const best = computed(() => {
-    const tasksPassed = (volunteer: Volunteer): number => {
+    const passedInOrder = (volunteer: Volunteer): number => {
       const score = scoreOf(volunteer)
-      return score === undefined || score.isBroken || failedIds.has(volunteer.id) ? 0 : score.tasksPassed
+      return score === undefined || score.isBroken || failedIds.has(volunteer.id) ? 0 : score.passedInOrder
     }
-    const candidates = volunteers.value.filter((each) => tasksPassed(each) >= minTasksPassed)
-    return candidates.toSorted((a, b) => tasksPassed(b) - tasksPassed(a))[0]
+    const candidates = volunteers.value.filter((each) => passedInOrder(each) >= minTasksPassed)
+    return candidates.toSorted((a, b) => passedInOrder(b) - passedInOrder(a))[0]
   })
 
   function followBest(hasStarted: () => boolean): void {

@@ -16,27 +16,37 @@ const emit = defineEmits<{ command: [command: BoardCommand] }>()
 const text = strings.code
 const preview = shallowRef<CodePreview | null>(null)
 const problem = ref<string>()
+const file = ref('')
 const firstLine = ref(1)
+const lines = computed(() => preview.value?.files.find(({ path }) => path === file.value)?.lines ?? [])
+const place = computed(() => (preview.value?.place.file === file.value ? preview.value.place : undefined))
 const listing = useTemplateRef('listing')
 const isShown = computed(() => {
   const spotlight = room.get(spotlightEntry)
-  return spotlight?.kind === 'code' && spotlight.id === sent.id && spotlight.code.firstLine === firstLine.value
+  if (spotlight?.kind !== 'code' || spotlight.id !== sent.id) return false
+  return spotlight.code.file === file.value && spotlight.code.firstLine === firstLine.value
 })
 const isChosen = (line: number): boolean => line >= firstLine.value && line < firstLine.value + excerptLines
 
 function startAt(line: number): void {
-  firstLine.value = Math.max(1, Math.min(line, preview.value!.lines.length - excerptLines + 1))
+  firstLine.value = Math.max(1, Math.min(line, lines.value.length - excerptLines + 1))
 }
 
 const centerOn = (line: number): void => startAt(line - Math.floor(excerptLines / 2))
 
+async function open(path: string): Promise<void> {
+  file.value = path
+  // A faulty line needs its surroundings, whereas a handler is read from its first line.
+  if (place.value?.isFault) centerOn(place.value.line)
+  else startAt(place.value?.line ?? 1)
+  await nextTick()
+  listing.value?.children[firstLine.value - 1 + Math.floor(excerptLines / 2)]?.scrollIntoView({ block: 'center' })
+}
+
 onMounted(async () => {
   try {
     preview.value = await sendCommand({ action: 'preview-code', id: sent.id })
-    const line = preview.value?.markedLine ?? 1
-    centerOn(line)
-    await nextTick()
-    listing.value?.children[line - 1]?.scrollIntoView({ block: 'center' })
+    await open(preview.value!.place.file)
   } catch (error) {
     problem.value = messageOf(error)
   }
@@ -54,19 +64,31 @@ onMounted(async () => {
     <template v-if="preview">
       <h2 v-if="preview.diagram"><FailureSentence :diagram="preview.diagram" /></h2>
       <h2 v-else>{{ text.passes }}</h2>
+      <div v-if="preview.files.length > 1" class="files">
+        <button
+          v-for="{ path } of preview.files"
+          :key="path"
+          type="button"
+          class="lab-board-link"
+          :aria-pressed="path === file"
+          @click="open(path)"
+        >
+          {{ path }}
+        </button>
+      </div>
       <div
         ref="listing"
         class="listing"
         tabindex="0"
         role="group"
-        :aria-label="preview.file"
+        :aria-label="file"
         @keydown.up.stop="startAt(firstLine - 1)"
         @keydown.down.stop="startAt(firstLine + 1)"
       >
         <div
-          v-for="(line, i) of preview.lines"
+          v-for="(line, i) of lines"
           :key="i"
-          :class="{ 'is-chosen': isChosen(i + 1), 'is-marked': i + 1 === preview.markedLine }"
+          :class="{ 'is-chosen': isChosen(i + 1), 'is-marked': place?.isFault && i + 1 === place.line }"
           @click="centerOn(i + 1)"
         >
           <span>{{ i + 1 }}</span>
@@ -81,7 +103,7 @@ onMounted(async () => {
         v-else
         type="button"
         class="lab-board-action"
-        @click="emit('command', { action: 'show-code', id: sent.id, firstLine })"
+        @click="emit('command', { action: 'show-code', id: sent.id, file, firstLine })"
       >
         {{ text.show }}
       </button>
@@ -92,6 +114,18 @@ onMounted(async () => {
 </template>
 
 <style scoped>
+.files {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 16px;
+  font-family: var(--font-mono);
+  overflow-wrap: anywhere;
+}
+.files [aria-pressed='true'] {
+  color: var(--ink);
+  font-weight: 700;
+  text-decoration: none;
+}
 .listing {
   min-height: 150px;
   flex: 2.4 1 0px;

@@ -1,13 +1,13 @@
 <!-- An excerpt of a volunteer's code on the projector, beside its failure. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { CodePreview } from '../../../stage/protocol/lab-board.ts'
+import type { CodeExcerpt } from '../../../stage/protocol/lab-board.ts'
 import FailureSentence from './FailureSentence.vue'
 import FittedFigure from './FittedFigure.vue'
 import { strings } from './strings.ts'
 import './projector.css'
 
-const { code } = defineProps<{ code: CodePreview }>()
+const { code } = defineProps<{ code: CodeExcerpt }>()
 
 const text = strings.projector
 const indent = computed(() => Math.min(...code.lines.map((line) => line.search(/\S/)).filter((column) => column >= 0)))
@@ -23,7 +23,7 @@ function countRows(columns: number): number {
   return code.lines.reduce((sum, line) => sum + Math.max(1, Math.ceil((line.length - indent.value) / columns)), 0)
 }
 
-const fontPx = computed(() => capacities.find(({ columns, rows }) => countRows(columns) <= rows)?.fontPx ?? minFontPx)
+const fontPx = computed(() => capacities.find(({ columns, rows }) => countRows(columns) < rows)?.fontPx ?? minFontPx)
 </script>
 
 <template>
@@ -37,6 +37,7 @@ const fontPx = computed(() => capacities.find(({ columns, rows }) => countRows(c
     </header>
     <div class="sides">
       <div class="listing" :style="{ fontSize: `${fontPx}px` }">
+        <b>{{ code.file }}</b>
         <div v-for="(line, i) of code.lines" :key="i" :class="{ 'is-marked': code.firstLine + i === code.markedLine }">
           <span>{{ code.firstLine + i }}</span>
           <code>{{ line.slice(indent) }}</code>
@@ -63,6 +64,13 @@ const fontPx = computed(() => capacities.find(({ columns, rows }) => countRows(c
   background: var(--panel);
   font-family: var(--font-mono);
   line-height: 1.4;
+}
+.listing > b {
+  display: block;
+  padding-left: calc(4ch + 14px);
+  color: var(--soft);
+  font-weight: 400;
+  overflow-wrap: anywhere;
 }
 .listing > div {
   display: grid;

@@ -74,7 +74,7 @@ const heading = computed(() => {
         <a :href="link.url" target="_blank"><b>{{ link.host }}</b><span>/{{ link.path }}</span></a>
       </template>
       <span>{{ text.run }}</span>
-      <code>{{ link.command }}</code>
+      <code><span v-for="command of link.commands" :key="command">{{ command }}</span></code>
     </footer>
   </div>
 </template>
@@ -187,6 +187,7 @@ footer a {
   font-size: 34px;
 }
 footer code {
+  display: grid;
   font-family: var(--font-mono);
 }
 footer > span,

@@ -4,11 +4,11 @@ const people = (count: number): string => (count === 1 ? '1 person' : `${count} 
 const are = (count: number): string => (count === 1 ? 'is' : 'are')
 const have = (count: number): string => (count === 1 ? 'has' : 'have')
 
-function describeScore({ tasksPassed, taskCount, isBroken }: CodeScore): string {
-  if (isBroken) return `error in task ${tasksPassed + 1}`
-  if (tasksPassed === taskCount) return 'passes every task'
-  if (tasksPassed === 0) return 'fails task 1'
-  return tasksPassed === 1 ? 'passes task 1' : `passes tasks 1–${tasksPassed}`
+function describeScore({ passedInOrder, taskCount, isBroken }: CodeScore): string {
+  if (isBroken) return `error in task ${passedInOrder + 1}`
+  if (passedInOrder === taskCount) return 'passes every task'
+  if (passedInOrder === 0) return 'fails task 1'
+  return passedInOrder === 1 ? 'passes task 1' : `passes tasks 1–${passedInOrder}`
 }
 
 export const strings = {

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import type * as Handout from '../../../../cli/class/handout/handout.ts'
-import type * as Files from '../../../../cli/class/handout/module-files.ts'
+import type * as Files from '../../../../cli/labs/workspace/module-files.ts'
 import type * as Manifests from '../../../../cli/grading/lab/manifest.ts'
 import type * as Init from '../../../../cli/setup/init/init-module.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
@@ -13,7 +13,7 @@ import { inWorkspace, runCli, workspace } from '../../support/workspace.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
 const { prepareHandout } = await inWorkspace<typeof Handout>('class/handout/handout.ts')
-const { moduleFiles } = await inWorkspace<typeof Files>('class/handout/module-files.ts')
+const { moduleFiles } = await inWorkspace<typeof Files>('labs/workspace/module-files.ts')
 const { checkShownSolutions } = await inWorkspace('class/handout/shown-solutions.ts')
 const { findManifest } = await inWorkspace<typeof Manifests>('grading/lab/manifest.ts')
 const { initModule } = await inWorkspace<typeof Init>('setup/init/init-module.ts')

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test, vi } from 'vitest'
-import { bundleOnce } from '../../../../cli/grading/bundler.ts'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { Bundler } from '../../../../cli/grading/bundler.ts'
 import { findProtections } from '../../../../cli/grading/sandbox/protections.ts'
 import { dirWith } from '../../support/class.ts'
 import { restoreAfterEach } from '../../support/fakes.ts'
@@ -14,9 +14,9 @@ test("confined processes don't load a debugger from NODE_OPTIONS", async () => {
   const expected = findProtections()
   vi.stubEnv('NODE_OPTIONS', `--require ${JSON.stringify(join(dir, 'debugger.cjs'))}`)
   expect(findProtections()).toEqual(expected)
-  expect(
-    JSON.stringify(await bundleOnce(dir, 'lab.ts', { signal: new AbortController().signal, isForPlayer: true })),
-  ).toContain('a = 1')
+  const bundler = new Bundler({ isForPlayer: true })
+  onTestFinished(() => bundler.close())
+  expect((await bundler.bundle(dir, 'lab.ts'))!.code).toContain('a = 1')
 })
 
 test.skipIf(process.platform === 'win32')(

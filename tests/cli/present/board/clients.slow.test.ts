@@ -1,6 +1,7 @@
 /** Runs the lab board's terminal and simulated clients against a real server. */
 import { PassThrough } from 'node:stream'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { findManifest } from '../../../../cli/grading/lab/manifest.ts'
 import { WatchSession } from '../../../../cli/labs/watch/watch-session.ts'
 import { SimulatedStudent } from '../../../../cli/present/rehearse/simulated-student.ts'
 import { helpQueueEntry, labBoardPath, labBoardsEntry } from '../../../../stage/protocol/lab-board.ts'
@@ -32,7 +33,7 @@ test('a simulated student gets stuck and asks, and recovers once their rule is s
 
 test('`lab watch` sends the answers to its prompts, and can withdraw them', async () => {
   const { room, presenter } = await open()
-  const session = new WatchSession({ address: room.url, from: 'one', name: 'Ann' }, lab, () => {})
+  const session = new WatchSession({ address: room.url, from: 'one', name: 'Ann' }, findManifest(lab), () => {})
   onTestFinished(() => session.close())
   const input = new PassThrough()
   const lines = ['\n', 'Row 2\n', 'Why?\n']
@@ -53,10 +54,10 @@ test('`lab watch` sends the answers to its prompts, and can withdraw them', asyn
 })
 
 test('code that doesn’t compile reaches the board, which only the presenter can control', async () => {
-  const { room, presenter } = await open({ bundleSent: async () => ({ problem: 'a missing brace' }) })
+  const { room, presenter } = await open()
   const post = (path: string, body: object) => fetch(room.url + path, { method: 'POST', body: JSON.stringify(body) })
   const sent = await post(labWorkPath, { from: 'one', lab, files: { 'gossip.ts': '{' } })
-  expect(await sent.json()).toEqual({ number: 1, problem: 'a missing brace' })
+  expect(await sent.json()).toEqual({ number: 1, problem: 'Unexpected end' })
   const [{ sentCode }] = await presenter.until((boards) => boards.length > 0, labBoardsEntry)
   expect((await post(labBoardPath, { action: 'preview-code', id: sentCode[0].id })).status).toBe(403)
 })

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { onTestFinished, vi } from 'vitest'
 import { createTempDir } from '../../../support/temp-dir.ts'
+import { JobQueue } from '../../../../stage/labs/job-queue.ts'
 import { checks } from './mock-checks.ts'
 
 // The mock has to be ready before any module that uses it loads.
@@ -48,17 +49,19 @@ export function fakeWorkshop() {
   })
   grade.mockClear()
   const cwd = createTempDir()
+  let queue = new JobQueue()
   let server: InstanceType<typeof SessionSubmissions> | undefined
 
   /** Without labs, it shows a deck instead of a plan. */
   function start({ labs = [] as string[], plan = 'ours', port = 3030, startsNew = false, hasAnswers = false } = {}) {
-    server?.end()
+    queue.end()
+    queue = new JobQueue()
     wait(1)
     const recorder = new WorkshopRecorder(terminal(), { port, isShared: true, hasAnswers, startsNew })
     const shown = {
       plan: labs.length > 0 ? { id: plan, workshop: { agenda: labs.map((lab) => ({ lab })) } } : undefined,
     }
-    server = new SessionSubmissions(recorder.start(shown, new Store(), false), scoreSubmission)
+    server = new SessionSubmissions(recorder.start(shown, new Store(), false), scoreSubmission, queue)
   }
 
   /** Resolves once every version has its result. */

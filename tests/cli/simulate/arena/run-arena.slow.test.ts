@@ -6,7 +6,6 @@ import { transform } from 'esbuild'
 import { describe, expect, test } from 'vitest'
 import { renderArenaPage } from '../../../../cli/simulate/arena/arena-page.ts'
 import { bundleFiles } from '../../../../cli/simulate/arena/bundle-files.ts'
-import { playAudienceSubmissions } from '../../../../cli/simulate/arena/play-audience-submissions.ts'
 import type * as Arena from '../../../../cli/simulate/arena/run-arena.ts'
 import { withBotOrigins, writeBots } from '../../../../cli/simulate/arena/bots.ts'
 import { graderPrograms } from '../../../../cli/grading/programs/programs.ts'
@@ -16,7 +15,6 @@ import { dirWith, filesOf, gossip, writeFiles } from '../../support/class.ts'
 import { fakeProcesses, fakeThreads, cliErrorOf, restoreAfterEach } from '../../support/fakes.ts'
 import { terminal } from '../../support/terminal.ts'
 import { beginWithLabs, inWorkspace, runCli, workspace } from '../../support/workspace.ts'
-import { labsFolder } from '../../../../cli/grading/lab/lab-folders.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
 const { runArena } = await inWorkspace<typeof Arena>('simulate/arena/run-arena.ts')
@@ -165,32 +163,4 @@ test('the HTML page embeds the result and its script, and escapes player names',
   expect(script).not.toMatch(/^import |\brequire\(|\n {2}/m)
   for (const part of [/a, one run</, /<li>&\w*#?\d*;1 s<\/li>/, /<style>[^]*\.arena[^]*<\/style>/])
     expect(page).toMatch(part)
-})
-
-describe('an arena of audience submissions', () => {
-  const starterAttacker = readFileSync(join(labsFolder, '05-eclipse', 'attacker.ts'), 'utf8')
-
-  test("each arena player is named after its participant, and gets an attacker only if the attacker's starter file was modified", async () => {
-    let written: unknown
-    const players = [
-      { name: '.a/b.c.', files: { 'table.ts': starterAttacker, 'attacker.ts': starterAttacker, '../notes.ts': '' } },
-      { name: 'Bob', files: { 'attacker.ts': 'mine' } },
-    ]
-    const started = fakeProcesses((child) => {
-      written = filesOf(join(child.args.at(-1)!, '..', '..'))
-      child.end('{"the":"result"}')
-    })
-    expect(await playAudienceSubmissions('05-eclipse', players as never, 3)).toBe('{"the":"result"}')
-    expect(written).toEqual({ '0/-a-b.c-/table.ts': starterAttacker, '1/Bob/attacker.ts': 'mine' })
-    const { args, options } = started[0]!
-    expect(args.slice(1, -2).join(' ')).toBe('arena 05-eclipse --json --seeds 1..3')
-    expect(args.slice(-2).some(existsSync)).toBe(false)
-    expect(options).toMatchObject({ stdio: ['ignore', 'pipe', 'pipe'] })
-  })
-
-  test('uses only bots when there are no submissions, and throws the last line of stderr on failure', async () => {
-    const started = fakeProcesses((child) => child.end('not {', 'first\nlast\n'))
-    await expect(playAudienceSubmissions('03-gossip', [], 1)).rejects.toThrow(/^last$/)
-    expect(started[0]!.args.at(-1)).toBe('--only-bots')
-  })
 })

@@ -8,7 +8,7 @@ import { settle } from '../../support/page.ts'
 import { joinRoom } from '../../support/room.ts'
 
 const lab = '03-gossip'
-const passes = (tasksPassed: number, isBroken = false) => ({ tasksPassed, taskCount: 10, isBroken })
+const passes = (passedInOrder: number, isBroken = false) => ({ passedInOrder, taskCount: 10, isBroken })
 
 async function open(followsLab = true) {
   const { room, tell } = await joinRoom()

@@ -3,7 +3,8 @@ import { globSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import { beforeEach, expect, inject, onTestFinished, test } from 'vitest'
 import { sessionsDir } from '../../../../cli/present/room/saved-room.ts'
-import { Scorer } from '../../../../cli/present/scoring/scorer.ts'
+import { labServices } from '../../../../cli/present/start/lab-services.ts'
+import { WorkerPool } from '../../../../cli/present/workers/worker-pool.ts'
 import { projectRoot, workspaceRoot } from '../../../../cli/shared/project.ts'
 import { copyDirectory } from '../../../../shared/copy-directory.ts'
 import { labWorkPath } from '../../../../stage/protocol/messages.ts'
@@ -39,9 +40,9 @@ async function open(options: RoomOptions = {}) {
 }
 
 test('`lab submit` prints the receipt and the score, and a check says when there is more to submit', async () => {
-  const scorer = new Scorer()
-  onTestFinished(() => scorer.close())
-  const { submit } = await open({ scoreSubmission: scorer.score })
+  const workers = new WorkerPool()
+  onTestFinished(() => workers.close())
+  const { submit } = await open({ scoreSubmission: labServices(workers).scoreSubmission })
   expect((await submit('gossip')).stderr).toContain("You haven't edited")
   save('03-gossip/gossip.ts', echoing)
   await call(['lab', 'send', 'gossip', '--name', 'Nickname'])
@@ -116,15 +117,4 @@ test('a submission has the challenge and the helpers', async () => {
   save('03-gossip-challenge/broadcast.ts', '// Attempt')
   expect((await submit('03-gossip-challenge', '--name', 'Ada')).stdout).toContain('No Rust compiler.')
   expect(received).toEqual([{ '03-gossip': files, '03-gossip-challenge': { 'broadcast.ts': '// Attempt' } }])
-})
-
-test('code that outlasts the time limit gets a problem instead of a score', async () => {
-  const version = {
-    submittedAt: '2027-01-09T10:00:00.000Z',
-    lab: '03-gossip',
-    files: { '03-gossip': { 'gossip.ts': solution } },
-  }
-  expect(await new Scorer(1).score(version, new AbortController().signal)).toEqual({
-    problem: 'Scoring took more than 0.001 seconds.',
-  })
 })

@@ -8,13 +8,18 @@ import { readBytes, readText } from '../../../shared/read-text.ts'
 import { foldersOf, placeholderDir } from '../../grading/lab/lab-folders.ts'
 import { readPackagedManifests, starterNames, type Manifest } from '../../grading/lab/manifest.ts'
 import { starterText } from '../../grading/lab/starter.ts'
-import { generateStarter } from '../../labs/starter/generate-starter.ts'
-import { withoutMarkers } from '../../labs/starter/markers.ts'
-import { labFiles } from '../../labs/workspace/workspace-files.ts'
-import type { LabSources } from './find-copies.ts'
+import { generateStarter } from '../starter/generate-starter.ts'
+import { withoutMarkers } from '../starter/markers.ts'
+import { labFiles } from './workspace-files.ts'
 
 /** File contents by path, relative to the module's root and with forward slashes. */
 export type ModuleFiles = Map<string, string | Uint8Array>
+
+export interface LabSources {
+  /** The solution's files by path, with their markers. */
+  readonly solution: ReadonlyMap<string, string>
+  readonly starter: readonly string[]
+}
 
 export interface Selection {
   readonly includesSlides: boolean
@@ -31,12 +36,17 @@ const textFile = /\.(?:[cm]?[jt]sx?|vue|md|css|html|json|txt)$/
 const relativePath = /(?<![\w./-])(?:@\/|\.\.?\/)[^\s'"`()<>{}#?*]+/g
 
 /** Returns the files of these labs, which must share a root, and every file of that root that they refer to. */
-export function moduleFiles(
+export function moduleFiles(manifests: readonly Manifest[], selection: Selection): ModuleFiles {
+  return addCheckFiles(new Map(manifests.flatMap(labFiles)), manifests, selection)
+}
+
+/** Adds the labs' checks, their scenarios, any slides, and whatever those refer to. */
+export function addCheckFiles(
+  files: ModuleFiles,
   manifests: readonly Manifest[],
   { includesSlides, includesSolutions }: Selection,
 ): ModuleFiles {
   const { root } = foldersOf(manifests[0]!.id)
-  const files: ModuleFiles = new Map(manifests.flatMap(labFiles))
   const placeholders = includesSolutions ? new Map<string, Placeholder>() : placeholdersIn(root)
   const scenarios = filesIn(root, 'scenarios').filter((path) => /^scenarios\/[^/]+\.ts$/.test(path))
   const pending = new Set(
