@@ -1,3 +1,4 @@
+import type { LabWorkReceipt } from '../../stage/protocol/messages.ts'
 import { passedTasks } from '../grading/report.ts'
 import { exitOnSignals } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
@@ -15,8 +16,8 @@ export interface CheckOptions extends RoomOptions {
   readonly lang?: string
 }
 
-/** An unreachable server delays the end of a check by this much. */
-const scoresTimeoutMs = 1000
+/** We ask while the check runs, so an unreachable server rarely delays it. */
+const receiptTimeoutMs = 2000
 
 /** Implements `peerlab lab check`, which explains the first failing task and reports the result in the exit code. */
 export async function checkLab(
@@ -28,10 +29,11 @@ export async function checkLab(
   const session = resolveSession(options)
   const checker = LabChecker.open(out, resolveLab(lab, new ProgressFile()), options.lang)
   if (lab === undefined) checker.noteChangedLabs()
+  const receipt = session && sendLabWork(session, { lab: checker.manifest.id }, receiptTimeoutMs).catch(() => undefined)
   try {
     const onChange = (): void => out.line(drawScreen(screenOf(checker, out), out, plain))
     await checker.check({ signal: new AbortController().signal, isWatching: false, onChange })
-    if (session !== undefined) await compareWithSession(out, session, checker)
+    if (session !== undefined) await compareWithSession(out, session, await receipt, checker)
     const hasPassed = checker.state.report?.tasks.every(({ status }) => status === 'passed')
     process.exitCode = hasPassed ? exitCodes.done : exitCodes.checksFailed
   } finally {
@@ -39,8 +41,12 @@ export async function checkLab(
   }
 }
 
-async function compareWithSession(out: Output, session: LabSession, { manifest, state }: LabChecker): Promise<void> {
-  const receipt = await sendLabWork(session, { lab: manifest.id }, scoresTimeoutMs).catch(() => undefined)
+async function compareWithSession(
+  out: Output,
+  session: LabSession,
+  receipt: LabWorkReceipt | undefined,
+  { manifest, state }: LabChecker,
+): Promise<void> {
   if (receipt === undefined) return
   const { trackChecks } = await import('./checks-digest.ts')
   const tasksPassed = passedTasks(state.report ?? { tasks: [] }).length

@@ -72,9 +72,13 @@ export function requireLab(name: string): Manifest {
   const ids = manifests.map(({ id }) => id)
   const guess = closestNumbered(name, ids)
   const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
-  const session = resolveSession({})?.address.replace(/^http:\/\/|\/$/g, '') ?? '<their address>'
-  const fetchHint = `If it's a presenter's own lab, get it with: npx peerlab lab fetch --session ${session}`
-  throw new UsageError(`Unknown lab "${name}".${hint}`, `Available labs: ${ids.join(', ')}\n${fetchHint}`)
+  const session = resolveSession({})?.address.replaceAll(/^http:\/\/|\/$/g, '')
+  const fetchHint = `If it's a presenter's own lab, get it with: npx peerlab lab fetch --session ${session ?? '<their address>'}`
+  const fixes = [
+    `Available labs: ${ids.join(', ')}`,
+    ...(guess === undefined || session !== undefined ? [fetchHint] : []),
+  ]
+  throw new UsageError(`Unknown lab "${name}".${hint}`, fixes.join('\n'))
 }
 
 function notALab(): UsageError {

@@ -96,10 +96,10 @@ export class Site {
     const built = await this.#pageOf('practice', exchange)
     if (built === undefined) return
     const page = this.#practicePages.getOrInsertComputed(tag, () => {
-      const digests = Object.fromEntries(this.#options.labs.entries().map(([id, { checks }]) => [id, checks]))
-      return compress(
-        built.replace('<head>', () => `<head>${tag}${metaTag('name', checksTag, JSON.stringify(digests))}`),
-      )
+      const { labs, shared } = this.#options
+      const digests = Object.fromEntries(labs.entries().map(([id, { checks }]) => [id, checks]))
+      const tags = shared === undefined ? tag : tag + metaTag('name', checksTag, JSON.stringify(digests))
+      return compress(built.replace('<head>', () => `<head>${tags}`))
     })
     await sendCompressedPage(exchange, await page)
   }

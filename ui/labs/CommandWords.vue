@@ -4,14 +4,13 @@ defineProps<{ command: string }>()
 </script>
 
 <template>
-  <template v-for="(part, i) of command.split(/ (?=--)/)" :key="part"
-    >{{ i > 0 ? ' ' : '' }}<span>{{ part }}</span></template
-  >
+  <span v-for="part of command.split(/(?<= )(?=--)/)" :key="part">{{ part }}</span>
 </template>
 
 <style scoped>
 span {
   display: inline-block;
   overflow-wrap: anywhere;
+  white-space: pre-wrap;
 }
 </style>

@@ -13,7 +13,7 @@ const tarballVersion = /(?<=\bpeerlab-(?:engine-)?)\d[\w.-]*(?=\.tgz)/g
 const releaseStepVersion =
   /(?<=^ +(?:npm run release:version -- |git commit .*release |git (?:tag|push origin) v))\d[\w.-]*/
 
-const docsWithTarball = ['install.md', 'module-tutorial.md', 'writing-modules.md']
+const docsWithTarball = ['install.md', 'module-tutorial.md', 'own-workshop.md', 'writing-modules.md']
 
 /**
  * Each file that has the version, with a pattern that matches every copy in it. We edit the lock file ourselves, because

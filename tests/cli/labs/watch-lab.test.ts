@@ -39,6 +39,7 @@ describe('lab check', () => {
     replace(http, {
       request: () => Object.assign(new EventEmitter(), { socket: { readyState: 'open' }, ...requestMethods }),
     })
+    replace(globalThis, { fetch: () => Promise.reject(new Error('unreachable')) })
     writeFileSync(join(workspace, 'labs', 'ping', 'ping.ts'), '// saved')
     let found = failing('reply')
     fakeGrader(() => found)

@@ -59,8 +59,9 @@ describe.each([
       expect(own.headers.get('content-security-policy')).toBe("frame-ancestors 'self'")
       expect(own.headers.get('cross-origin-opener-policy')).toBe('same-origin')
       const proxied = await fetch(room.url + path, { headers: { via: 'tunnel' } })
-      const remotePage = `<head><meta name="${remotePageName}" content=""></head>`
-      expect(await proxied.text()).toBe(isShared ? '<head></head>' : remotePage)
+      const checks = isShared ? '<meta name="peerlab:checks" content="&#123;&#125;">' : ''
+      const remotePage = `<head><meta name="${remotePageName}" content="">${checks}</head>`
+      expect(await proxied.text()).toBe(isShared ? `<head>${checks}</head>` : remotePage)
       const presenter = await fetch(room.url + path, { headers: { via: 'tunnel', cookie: room.presenterCookie } })
       expect(await presenter.text()).toBe(remotePage)
     },
