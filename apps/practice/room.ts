@@ -1,14 +1,8 @@
 import { checksTag } from '../../stage/protocol/lab-files.ts'
-import { labWorkPath } from '../../stage/protocol/messages.ts'
 import { readMetaTag } from './read-meta-tag.ts'
 
-/** Returns true if a presentation server is serving this page alongside its slides. */
-export async function isInSession(): Promise<boolean> {
-  if (!location.pathname.startsWith('/practice/')) return false
-  const response = await fetch(labWorkPath).catch(() => undefined)
-  // The static website serves an empty file at this path, because browsers would log a 404 as an error.
-  return response?.status === 200 && response.headers.get('content-type') === 'application/json'
-}
+/** Whether a shared session served this page. */
+export const isInSession = (): boolean => readMetaTag(checksTag) !== undefined
 
 /** Returns the digest of the checks that this page came with, if a shared session served it. */
 export function checksOfPage(lab: string): string | undefined {

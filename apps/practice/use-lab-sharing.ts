@@ -31,7 +31,6 @@ export function useLabSharing(lab: Lab, { work, results, source, compileProblem,
   )
   // A result from before the presenter's fix says nothing about these checks.
   if (checksDigest !== undefined && rememberChecks(lab.id, checksDigest)) change({ digests: {}, failures: {} })
-  let isDisposed = false
   let lastReport = ''
   /** The result of the last check whose code compiled. */
   let lastRun: FailingTask | null = null
@@ -47,8 +46,8 @@ export function useLabSharing(lab: Lab, { work, results, source, compileProblem,
     if (!isCompileReported) lastRun = failure
   }
 
-  onMounted(async () => {
-    if (!(await isInSession()) || isDisposed) return
+  onMounted(() => {
+    if (!isInSession()) return
     const sender = {
       lab: lab.id,
       get from() {
@@ -58,10 +57,7 @@ export function useLabSharing(lab: Lab, { work, results, source, compileProblem,
     reporter.value = new LabReporter(location.origin, sender, (latest) => (status.value = latest))
     void reporter.value.report({ passed: work.value.passed, ...checks.outcome.value })
   })
-  onScopeDispose(() => {
-    isDisposed = true
-    reporter.value?.close()
-  })
+  onScopeDispose(() => reporter.value?.close())
 
   watch(checks.outcome, (outcome) => outcome && report(outcome.failure))
   watch([compileProblem, source], ([problem], [previousProblem], onCleanup) => {

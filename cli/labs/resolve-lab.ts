@@ -4,7 +4,14 @@ import { messageBoard } from '../../course/labs/message-board.ts'
 import { UsageError } from '../shared/failure.ts'
 import { closestNumbered } from '../shared/suggest.ts'
 import { labsFolder, manifestFiles } from '../grading/lab/lab-folders.ts'
-import { findManifest, isExtra, matchLab, readManifests, type Manifest } from '../grading/lab/manifest.ts'
+import {
+  findManifest,
+  isExtra,
+  matchLab,
+  readManifests,
+  readPackagedManifests,
+  type Manifest,
+} from '../grading/lab/manifest.ts'
 import { matchLabs } from '../grading/lab/match-names.ts'
 import { fuzzerSeed, withFuzzer } from '../grading/lab/with-fuzzer.ts'
 import { editedAtMs, isComplete, labsInWorkspace, labToContinue } from './next-step.ts'
@@ -58,7 +65,9 @@ export function splitTask(target: string): readonly [lab: string, task?: string]
 export function requireLab(name: string): Manifest {
   // Another lab's manifest may be invalid.
   if (manifestFiles([name]).has(name)) return findManifest(name)
-  const manifests = readManifests()
+  const session = resolveSession({})?.address.replaceAll(/^http:\/\/|\/$/g, '')
+  // A participant can fetch a lab without having run `init`.
+  const manifests = session === undefined ? readManifests() : readPackagedManifests()
   const matches = matchLabs(manifests, name)
   if (matches.length === 1) return matches[0]!
   if (matches.length > 1) {
@@ -72,7 +81,6 @@ export function requireLab(name: string): Manifest {
   const ids = manifests.map(({ id }) => id)
   const guess = closestNumbered(name, ids)
   const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
-  const session = resolveSession({})?.address.replaceAll(/^http:\/\/|\/$/g, '')
   const fetchHint = `If it's a presenter's own lab, get it with: npx peerlab lab fetch --session ${session ?? '<their address>'}`
   const fixes = [
     `Available labs: ${ids.join(', ')}`,

@@ -103,7 +103,6 @@ export const routes: readonly StageRoute[] = [
   get(`/${paths.labCodePath('*')}`, 'anyone', sendCodeToRun),
   get(`/${paths.arenaPath('*')}`, 'anyone', (exchange, { labs }) => labs.arena.sendStandings(exchange)),
   get(labFilesPath, 'same-origin', sendLabFiles),
-  get(paths.labWorkPath, 'same-origin', sendIsShared),
   post(paths.labWorkPath, 'same-origin', otherSiteRefusal, receiveLabWork),
   post(labBoardPath, 'presenter', 'Only the presenter can use the lab board.', runBoardCommand),
 ]
@@ -213,15 +212,6 @@ async function sendCodeToRun(exchange: Exchange, { options, labs }: Stage): Prom
   const [, lab = ''] = /^\/[^/]+\/([^/]+)\.json$/.exec(pathname) ?? []
   const code = isTrusted ? await labs.codeToRun(lab, { isPresenter, wantsOwn }) : undefined
   sendLabCode(response, code ?? (await options.starterCode?.(lab)))
-}
-
-/**
- * Lets the practice site detect a shared session. An unshared session responds with 204, because browsers log a 4xx as
- * an error.
- */
-function sendIsShared({ response }: Exchange, { options }: Stage): void {
-  if (options.shared === undefined) response.writeHead(204).end()
-  else response.writeHead(200, { 'content-type': 'application/json' }).end('{}')
 }
 
 async function sendLabFiles({ response }: Exchange, { options }: Stage): Promise<void> {

@@ -353,10 +353,6 @@ export interface LabWorkReceipt extends SubmissionOutcome {
   readonly checks?: string | undefined
 }
 
-/**
- * This endpoint also accepts GET, which returns 200 if the session is shared and 204 otherwise. The practice site uses
- * that to detect a session.
- */
 export const labWorkPath = '/lab-work'
 export const participantPath = '/phone/me'
 /** Returns the participant's `SessionSummary`. */

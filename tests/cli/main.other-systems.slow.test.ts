@@ -143,7 +143,7 @@ it('macOS: the browser check passes when only Safari is installed', async () => 
   vi.stubEnv('PEERLAB_BROWSER', '')
   const { message, fix } = await checkBrowser(() => Promise.resolve(undefined))
   expect(fix).toBeUndefined()
-  expect(message).toContain('exporting and rehearsing need')
+  expect(message).toContain("won't work yet. Install Chromium")
 })
 
 it.each([

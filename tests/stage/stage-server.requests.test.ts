@@ -1,6 +1,7 @@
 /** Tests how HTTP responses differ between the presenter and the audience. */
 import { readFileSync, statSync } from 'node:fs'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { labFilesPath } from '../../stage/protocol/lab-files.ts'
 import {
   summaryPath,
   labWorkPath,
@@ -71,7 +72,6 @@ test.each<[path: string, type: string, isCacheable: boolean, init?: RequestInit]
   [participantPath, 'application/json', false],
   [summaryPath, 'text/plain; charset=utf-8', true],
   [participantPath, 'text/plain; charset=utf-8', true, { method: 'POST', body: '{}' }],
-  [labWorkPath, 'application/json', true],
   [labWorkPath, 'text/plain; charset=utf-8', true, { method: 'POST', body: '{}' }],
   [`/${progressPath}`, 'application/json', false],
   [`${recordedPath}one`, 'application/octet-stream', true],
@@ -160,14 +160,12 @@ test('in an unshared session, a window is a presenter only if its Host header is
   for (const host of ['localhost:3030', '127.0.0.1', '[::1]:3030']) expect(await leads(host), host).toBe(true)
   for (const host of ['elsewhere.example', 'localhost.example', '127.0.0.1.example:3030'])
     expect(await leads(host), host).toBe(false)
-  // The practice site's GET gets a 204 rather than an error, and the CLI's POST is told how to enable sharing.
-  const getResponse = await fetch(session.url + labWorkPath)
+  // The CLI is told how to enable sharing.
   const postResponse = await fetch(session.url + labWorkPath, {
     method: 'POST',
     body: JSON.stringify({ from: 'one', lab: '03-gossip' }),
   })
-  expect(getResponse.status, 'GET').toBe(204)
   expect(postResponse.status, 'POST').toBe(409)
   expect(await postResponse.text()).toContain('--share')
-  expect((await request(labWorkPath)).status).toBe(200)
+  expect(await (await fetch(session.url + labFilesPath)).text()).toContain('--share')
 })

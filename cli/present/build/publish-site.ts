@@ -2,7 +2,7 @@
 import { copyFileSync, existsSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { copyDirectory } from '../../../shared/copy-directory.ts'
-import { labWorkPath, notesPath, progressPath } from '../../../stage/protocol/messages.ts'
+import { notesPath, progressPath } from '../../../stage/protocol/messages.ts'
 import { checkShownSolutions } from '../../class/handout/shown-solutions.ts'
 import type { Context } from '../../shared/context.ts'
 import { courseContents, isAdded } from '../../shared/course-contents.ts'
@@ -140,7 +140,6 @@ function addHostingFiles(dir: string): void {
   copyFileSync(join(projectRoot, 'stage', 'http', 'not-found.html'), join(dir, '404.html'))
   // Without this, GitHub Pages runs Jekyll on a branch, which drops the scripts whose names start with an underscore.
   writeFileSync(join(dir, '.nojekyll'), '')
-  // The pages request these files to detect the presentation server, and browsers would log a 404 as an error.
+  // The pages request this file to detect the presentation server, and browsers would log a 404 as an error.
   writeFileSync(join(dir, progressPath), JSON.stringify({ isReadable: true, labs: {} }))
-  writeFileSync(join(dir, labWorkPath), '')
 }

@@ -8,9 +8,11 @@ import { click, pass, settle } from '../../ui/support/page.ts'
 const files = { 'alpha.ts': '// mine' }
 const failure = { task: 'send', rule: 'alpha/once' }
 
-async function open(path = '/practice/') {
+/** @param checksTag the page's digests, or null if no session served it */
+async function open(checksTag: string | null = '{}') {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] })
-  location.href = `http://localhost${path}`
+  location.href = 'http://localhost/practice/'
+  document.head.innerHTML = checksTag === null ? '' : `<meta name="peerlab:checks" content='${checksTag}'>`
   const requests: object[] = []
   const server = { isUp: true, receipt: {} }
   vi.stubGlobal('fetch', async (_url: string, request?: { body: string }) => {
@@ -31,11 +33,13 @@ async function open(path = '/practice/') {
     results: ref({ passed: [] }),
     source: ref(''),
     compileProblem: ref(),
+    change: vi.fn(),
   }
   const checks = { outcome: ref(), refusalRule: ref('code/compile'), failure: ref({ message: 'Sent twice' }) }
+  let sharing
   const page = mount({
     setup() {
-      const sharing = useLabSharing(lab, labWork, checks)
+      sharing = useLabSharing(lab, labWork, checks)
       const form = () => sharing.reporter.value && h(SubmitForm, { lab, work: labWork.work.value, sharing })
       return () => h('div', [h(RoomButton, { lab, labWork, sharing }), form()])
     },
@@ -45,7 +49,7 @@ async function open(path = '/practice/') {
     checks.outcome.value = { failure }
     await settle()
   }
-  return { page, requests, server, labWork, check }
+  return { page, requests, server, labWork, check, sharing }
 }
 
 test('sends only IDs, once per attempt, until the student volunteers their code', async () => {
@@ -67,8 +71,30 @@ test('sends the error of a failing check while the student is in the help queue'
   expect(requests.at(-1)).toEqual({ passed: [], failure, error: 'Sent twice' })
 })
 
+test('hears that the presenter has other checks than the page, even after an outage', async () => {
+  const { server, sharing } = await open('{"alpha":"v1","beta":"v2"}')
+  const states = []
+  for (const [checks, isUp] of [
+    ['v1', true],
+    ['v2', true],
+    ['v2', false],
+  ]) {
+    Object.assign(server, { isUp, receipt: { checks } })
+    await pass(5000)
+    states.push(sharing.hasOldChecks.value)
+  }
+  expect(states).toEqual([false, true, true])
+})
+
+test("results from the presenter's earlier checks count as unchecked after a reload", async () => {
+  localStorage.clear()
+  const changes = []
+  for (const digest of ['v1', 'v1', 'v2']) changes.push((await open(`{"alpha":"${digest}"}`)).labWork.change.mock.calls)
+  expect(changes).toEqual([[], [], [[{ digests: {}, failures: {} }]]])
+})
+
 test('outside a workshop session, the button is hidden and makes no requests', async () => {
-  const { page, requests, check } = await open('/course/practice/')
+  const { page, requests, check } = await open(null)
   await check()
   expect(page.text()).toBe('')
   expect(requests).toEqual([])

@@ -3,7 +3,6 @@ import type { NetworkInterfaceInfo } from 'node:os'
 import { describe, expect, it, test } from 'vitest'
 import { isPortFree } from '../../../cli/present/start/ports.ts'
 import { localAddresses } from '../../../cli/present/start/share.ts'
-import { labWorkPath } from '../../../stage/protocol/messages.ts'
 import { waitForExit, peerlab, start } from '../support/peerlab.ts'
 import { close, listening, unusedPort } from '../support/ports.ts'
 
@@ -33,8 +32,6 @@ describe.concurrent('peerlab start', () => {
       const page = await fetch(`http://localhost:${port}/`)
       expect(page.status).toBe(200)
       expect(await page.text()).toEqual(expect.stringContaining('<title>Peerlab'))
-      // The practice site probes for a session, and an error status would show up in the browser's console.
-      expect((await fetch(`http://localhost:${port}${labWorkPath}`)).status).toBe(204)
       child.kill('SIGINT')
       expect(await ended).toEqual({ code: 0, stdout: line, stderr: '' })
       expect(await isPortFree(port)).toBe(true)

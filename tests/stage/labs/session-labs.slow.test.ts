@@ -1,19 +1,19 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { labServices } from '../../../cli/present/start/lab-services.ts'
-import { WorkerPool } from '../../../cli/present/workers/worker-pool.ts'
 import { summaryPath, labCodePath, labEntry, labWorkPath, shownCodeEntry } from '../../../stage/protocol/messages.ts'
 import { volunteersEntry, type LabWork, type Volunteer } from '../../../stage/protocol/messages.ts'
 import type { LabCode } from '../../../compiler/labs/lab-code.ts'
 import { codeChosenEntry, labBoardPath, labBoardsEntry, labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import { Store } from '../../../stage/session/store.ts'
 import { offeredLabs, openRoom } from '../support/room.ts'
+import { ForegroundPool } from '../../cli/support/foreground-pool.ts'
 
 const lab = '03-gossip'
 const file = (value: string) => ({
   'gossip.ts': `import { value } from './lib/helper.ts'\nexport class Gossip { ${value} }`,
 })
 
-const workers = new WorkerPool()
+const workers = new ForegroundPool()
 let room: Awaited<ReturnType<typeof openRoom>>
 let presenter: Awaited<ReturnType<typeof room.presenter>>
 

@@ -62,7 +62,6 @@ test('a participant gets the lab, works on it, and later gets a fixed check with
   const host = createWorkspace(original.dir)
   const ada = createWorkspace()
   const first = await serve(host, { answers: false })
-  ada.write('labs/.keep', '')
   expect((await ada.run('lab', 'check', 'relays', ...first.session)).stderr).toContain(
     `npx peerlab lab fetch ${first.session.join(' ')}`,
   )

@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { labsOf, resolvePresentation } from '../../../../cli/present/plan/presentation.ts'
 import { labServices } from '../../../../cli/present/start/lab-services.ts'
 import { shareLabs } from '../../../../cli/present/start/share-labs.ts'
-import { WorkerPool } from '../../../../cli/present/workers/worker-pool.ts'
 import { createContext } from '../../../../cli/shared/context.ts'
 import { workspaceRoot } from '../../../../cli/shared/project.ts'
 import { StageServer } from '../../../../stage/stage-server.ts'
 import { SubmissionLog } from '../../../../stage/submissions/submission-log.ts'
+import { ForegroundPool } from '../../support/foreground-pool.ts'
 
 const [port, answers] = process.argv.slice(2)
-const workers = new WorkerPool()
+const workers = new ForegroundPool()
 const labs = labsOf(resolvePresentation(undefined, 'plan.yaml'))
 const { signal } = new AbortController()
 const server = new StageServer({

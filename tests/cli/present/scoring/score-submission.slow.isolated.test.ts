@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { beforeEach, expect, inject, onTestFinished, test } from 'vitest'
 import { sessionsDir } from '../../../../cli/present/room/saved-room.ts'
 import { labServices } from '../../../../cli/present/start/lab-services.ts'
-import { WorkerPool } from '../../../../cli/present/workers/worker-pool.ts'
 import { projectRoot, workspaceRoot } from '../../../../cli/shared/project.ts'
 import { copyDirectory } from '../../../../shared/copy-directory.ts'
 import { labWorkPath } from '../../../../stage/protocol/messages.ts'
@@ -12,6 +11,7 @@ import { SubmissionLog } from '../../../../stage/submissions/submission-log.ts'
 import { openRoom, type RoomOptions } from '../../../stage/support/room.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 import { call } from '../../support/peerlab.ts'
+import { ForegroundPool } from '../../support/foreground-pool.ts'
 
 const labs = ['03-gossip', '03-gossip-challenge', '16g-on-call']
 const base = '2027-01-09T10-00-00.000Z'
@@ -40,7 +40,7 @@ async function open(options: RoomOptions = {}) {
 }
 
 test('`lab submit` prints the receipt and the score, and a check says when there is more to submit', async () => {
-  const workers = new WorkerPool()
+  const workers = new ForegroundPool()
   onTestFinished(() => workers.close())
   const { submit } = await open({ scoreSubmission: labServices(workers).scoreSubmission })
   expect((await submit('gossip')).stderr).toContain("You haven't edited")

@@ -7,7 +7,7 @@ import { WorkerPool } from '../../../../cli/present/workers/worker-pool.ts'
 import { projectRoot } from '../../../../cli/shared/project.ts'
 import { createTempDir } from '../../../support/temp-dir.ts'
 
-const context = { signal: new AbortController().signal, isBackground: true }
+const context = { signal: new AbortController().signal, isBackground: false }
 const solutionOf = (path: string): string => readFileSync(join(projectRoot, 'solutions', path), 'utf8')
 const hanging = {
   'gossip.ts':
@@ -26,9 +26,12 @@ function descendantsOf(pid: number): number[] {
 }
 
 /** Starts a job that never ends by itself, and returns its processes once it has a sandbox. */
-async function startHanging(): Promise<number[]> {
+async function startHanging(isBackground = false): Promise<number[]> {
   workers
-    .run('scoreSubmission', [{ lab: '03-gossip', files: { '03-gossip': hanging }, submittedAt: '2027-01-09' }], context)
+    .run('scoreSubmission', [{ lab: '03-gossip', files: { '03-gossip': hanging }, submittedAt: '2027-01-09' }], {
+      ...context,
+      isBackground,
+    })
     .catch(() => {})
   const isSandbox = (pid: number) => readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('process.cjs')
   return await vi.waitFor(() => {
@@ -52,7 +55,7 @@ test.runIf(process.platform === 'linux')('closing during a job leaves no process
 test.runIf(existsSync('/proc/self/autogroup') && getPriority() === 0)(
   "a background job's sandboxes have a low priority, although each is in a session of its own",
   async () => {
-    const pids = await startHanging()
+    const pids = await startHanging(true)
     const niceOf = (pid: number) => readFileSync(`/proc/${pid}/autogroup`, 'utf8').trim().split(' ').at(-1)
     const read = () =>
       pids.filter((pid) => existsSync(`/proc/${pid}`)).map((pid) => `${getPriority(pid)} ${niceOf(pid)}`)

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest'
 import { ref } from 'vue'
 import { activityEntry, addressEntry, dashboardEntry, packageEntry } from '../../../../stage/protocol/messages.ts'
 import { labTrackEntry } from '../../../../stage/protocol/lab-board.ts'
+import { fetchedLabsEntry } from '../../../../stage/protocol/lab-files.ts'
 import LabMark from '../../../../ui/labs/LabMark.vue'
 import { mockSlide } from '../../../ui/support/host.ts'
 import { mockModules } from '../../../ui/support/mock-modules.ts'
@@ -157,6 +158,15 @@ test.each(['LabStart', 'LabBrief'])('%s names the session once it is shared', as
   expect(textOf(page)).toMatch(/lab watch gossip.* --session localhost:3030 /)
   expect(page.get('a').attributes('href')).toMatch(/^http:\/\/localhost:3030\/\w.*gossip/)
   expect(page.get('img').attributes('src')).toContain('gossip')
+})
+
+test.each(['LabStart', 'LabBrief', 'JoinSteps'])("%s says how to fetch only the presenter's own lab", async (name) => {
+  const { page, tell } = await open(name, { props: { lab: 'gossip' }, hasPlan: false })
+  await tell(addressEntry, 'http://localhost:3030/')
+  await tell(fetchedLabsEntry, ['another'])
+  expect(textOf(page)).not.toContain('fetch')
+  await tell(fetchedLabsEntry, ['gossip'])
+  expect(textOf(page)).toContain('npx peerlab lab fetch --session localhost:3030')
 })
 
 test.each(['LabBrief', 'LabStart'])('%s has no link to the lab in print', async (name) => {

@@ -46,6 +46,21 @@ test('the spotlight shows the bug that the presenter projects', async () => {
   expect(page.text()).toContain('Why echo?')
 })
 
+test("a volunteer's code opens at the failure's lines, and the presenter can project another file", async () => {
+  await joinRoom()
+  const lines = Array.from({ length: 40 }, () => '')
+  const files = ['main.ts', 'lib/seen.ts'].map((path) => ({ path, lines }))
+  vi.stubGlobal('fetch', async () => Response.json({ files, place: { file: 'lib/seen.ts', line: 20, isFault: true } }))
+  const { default: CodePanel } = await import('../../../../ui/labs/board/CodePanel.vue')
+  const page = mount(CodePanel, { props: { sent: { id: 'a', number: 1, name: '' }, backLabel: '' } })
+  await vi.waitFor(() => page.get('.is-marked'))
+  for (const label of ['Show this code', 'main.ts', 'Show this code']) await click(page, label)
+  expect(page.emitted('command').flat()).toEqual([
+    { action: 'show-code', id: 'a', file: 'lib/seen.ts', firstLine: 15 },
+    { action: 'show-code', id: 'a', file: 'main.ts', firstLine: 1 },
+  ])
+})
+
 test('rows keep their order under the pointer', async () => {
   const { page } = await open(group('echo', 2, 3), group('ttl', 4))
   await page.get('.stuck-groups').trigger('pointerenter')
