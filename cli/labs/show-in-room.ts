@@ -2,6 +2,7 @@ import { once as eventOnce } from 'node:events'
 import { foldersOf } from '../grading/lab/lab-folders.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
 import type { Context } from '../shared/context.ts'
+import { formatCount } from '../shared/format.ts'
 import { fileToEdit } from './next-step.ts'
 import { resolveSession, type LabSession, type RoomOptions } from './room.ts'
 import { currentLab, readLabFiles, requireSession, sendLabWork } from './upload.ts'
@@ -14,8 +15,9 @@ export async function showInRoom({ out }: Context, id: string | undefined, optio
   const room = resolveSession(options)
   if (options.session === 'none') return out.line('Stopped sharing your lab progress with the presenter.')
   const lab = currentLab(id)
-  const { participant, problem } = await upload(room, lab, 'send')
-  out.line(`Sent ${fileToEdit(lab)} to the presenter (${participant}), who can now show it on the projector.`)
+  const { participant, problem, fileCount } = await upload(room, lab, 'send')
+  const others = fileCount > 1 ? ` and ${formatCount(fileCount - 1, 'other files')}` : ''
+  out.line(`Sent ${fileToEdit(lab)}${others} to the presenter (${participant}), who can now show it on the projector.`)
   if (problem !== undefined) out.line(`It doesn't compile, so the presenter will see this error: ${problem}`)
   out.line('To send a new version, run: npx peerlab lab send')
   out.line('Future checks will also share task and rule IDs. To stop sharing, run: npx peerlab lab send --session none')
@@ -53,6 +55,7 @@ interface Upload {
   readonly participant: string
   /** The compile error, if there is one. */
   readonly problem: string | undefined
+  readonly fileCount: number
 }
 
 async function upload(room: LabSession | undefined, lab: Manifest, command: 'send' | 'join'): Promise<Upload> {
@@ -60,5 +63,9 @@ async function upload(room: LabSession | undefined, lab: Manifest, command: 'sen
   const work = { lab: lab.id, files: readLabFiles(lab), plays: command === 'join' }
   const { number, problem } = await sendLabWork(session, work)
   const { name } = session
-  return { participant: name === undefined ? `number ${number}` : `${name}, number ${number}`, problem }
+  return {
+    participant: name === undefined ? `number ${number}` : `${name}, number ${number}`,
+    problem,
+    fileCount: Object.keys(work.files).length,
+  }
 }

@@ -1,12 +1,14 @@
 import { contain, isCanceled, messageOf } from '../../../shared/contain.ts'
+import { RejectedRequestError } from '../../../stage/http/parse-request.ts'
 import type { StageOptions } from '../../../stage/stage-options.ts'
-import { readManifests, readManifestsFor } from '../../grading/lab/manifest.ts'
+import { findManifest, readManifests } from '../../grading/lab/manifest.ts'
 import { digestOfChecks } from '../../labs/checks-digest.ts'
 import type { Context } from '../../shared/context.ts'
 import type { SharedLabs } from '../plan/presentation.ts'
 import { warnAboutHandout } from '../plan/show-plan.ts'
 import type { WorkerPool } from '../workers/worker-pool.ts'
 import type { HandoutResult } from './hand-out-labs.ts'
+import { labServices } from './lab-services.ts'
 
 interface ShareOptions extends SharedLabs {
   readonly answers: boolean
@@ -21,7 +23,7 @@ export function shareLabs(
   context: Context,
   workers: WorkerPool,
   { all, added, answers, signal }: ShareOptions,
-): Pick<StageOptions, 'labs' | 'labFiles'> {
+): Pick<StageOptions, 'labs' | 'labFiles' | 'scoreSubmission' | 'previewCode'> {
   const labs = new Map(
     readManifests().map((lab) => [lab.id, { ...lab, checks: digestOfChecks(lab), isFetched: added.includes(lab.id) }]),
   )
@@ -36,17 +38,31 @@ export function shareLabs(
       return { labs: all, files: result.files }
     })
 
+  const isEdited = (id: string): boolean => digestOfChecks(findManifest(id)) !== labs.get(id)?.checks
   const unedited = new Set(added)
   const warnAboutEdits = contain("read your labs' checks", () => {
-    for (const lab of readManifestsFor([...unedited])) {
-      if (digestOfChecks(lab) === labs.get(lab.id)?.checks) continue
-      unedited.delete(lab.id)
-      context.err.line(
-        `You've changed the checks of ${lab.id}. To give them to the participants, restart this command.`,
-      )
+    for (const id of unedited.values().filter(isEdited)) {
+      unedited.delete(id)
+      context.err.line(`You've changed the checks of ${id}. To give them to the participants, restart this command.`)
     }
   })
   const timer = setInterval(warnAboutEdits, editPollIntervalMs).unref()
   signal.addEventListener('abort', () => clearInterval(timer))
-  return { labs, labFiles: () => labFiles }
+
+  /** A worker reads the checks from the disk, so after an edit it could mix two versions of them. */
+  async function unlessEdited<T>(id: string, job: () => Promise<T>): Promise<T> {
+    if (!isEdited(id)) {
+      const result = await job()
+      if (!isEdited(id)) return result
+      await workers.closeIdle()
+    }
+    throw new RejectedRequestError("The presenter is changing this lab's checks, and has to restart Peerlab first.")
+  }
+  const { scoreSubmission, previewCode } = labServices(workers)
+  return {
+    labs,
+    labFiles: () => labFiles,
+    scoreSubmission: (version, job) => unlessEdited(version.lab, () => scoreSubmission(version, job)),
+    previewCode: (id, files, job) => unlessEdited(id, () => previewCode(id, files, job)),
+  }
 }

@@ -58,6 +58,10 @@ export class WorkerPool {
     await Promise.all(Array.from(this.#workers, (worker) => this.#stop(worker)))
   }
 
+  async closeIdle(): Promise<void> {
+    await Promise.all([...this.#workers].filter(({ isIdle }) => isIdle).map((worker) => this.#stop(worker)))
+  }
+
   /** Only root can raise a priority, so a background worker stays one. */
   #take(isBackground: boolean): Worker {
     const isFree = (each: Worker): boolean => each.isIdle && each.child.connected && each.isBackground === isBackground

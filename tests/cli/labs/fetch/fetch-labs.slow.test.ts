@@ -83,16 +83,21 @@ test('a participant gets the lab, works on it, and later gets a fixed check with
     code: 0,
     stdout: expect.not.stringContaining('presenter'),
   })
-  expect((await ada.run('lab', 'send', 'relays')).stdout).toMatch(/^Sent .*\nTo send a new version/)
+  expect((await ada.run('lab', 'send', 'relays')).stdout).toMatch(
+    /^Sent \S+ and 1 other file .*\nTo send a new version/,
+  )
   expect((await ada.run('lab', 'fetch')).stdout).toContain('There are no new checks.')
 
-  await first.stop()
   const contract = 'labs/relays/contract/index.ts'
   host.write(contract, `${host.read(contract)}\nexport const isFixed = true\n`)
   host.write('labs/relays/README.md', `${host.read('labs/relays/README.md')}\nA clarification.\n`)
+  expect((await ada.run('lab', 'submit', 'relays', '--name', 'Ada')).stdout).toContain(
+    "Stored, but not scored. The presenter is changing this lab's checks",
+  )
+  await first.stop()
   await serve(host, { port: first.port })
   const notice = 'The presenter has changed the checks of relays. To get them, run: npx peerlab lab fetch'
-  expect((await ada.run('lab', 'submit', 'relays', '--name', 'Ada')).stdout).toContain(notice)
+  expect((await ada.run('lab', 'submit', 'relays')).stdout).toContain(notice)
   const watch = start(['lab', 'watch', 'relays'], ada.options)
   onTestFinished(() => void watch.kill())
   let screen = ''
