@@ -1,9 +1,23 @@
 <!-- Says that the presenter's checks are no longer the ones that this page came with. -->
 <script setup lang="ts">
+import { computed, onMounted, ref } from 'vue'
 import { strings } from './strings.ts'
 import type { LabWork } from './use-work.ts'
 
 const { labWork } = defineProps<{ labWork: LabWork }>()
+
+const text = strings.room.newChecks
+const isBuilding = ref(true)
+const advice = computed(() => {
+  if (isBuilding.value) return text.building
+  return labWork.isSaved.value ? text.ready : text.unsaved
+})
+
+// The server answers once it has rebuilt the page. Until then, a reload would replace the editor with a progress bar.
+onMounted(async () => {
+  await fetch(location.pathname, { method: 'HEAD' }).catch(() => undefined)
+  isBuilding.value = false
+})
 
 function reload(): void {
   labWork.flush()
@@ -13,8 +27,8 @@ function reload(): void {
 
 <template>
   <p class="trouble" role="alert">
-    <span>{{ `${labWork.isSaved.value ? strings.room.newChecks : strings.room.newChecksUnsaved} ` }}</span>
-    <button type="button" class="text-link" @click="reload">{{ strings.room.reload }}</button>
+    <span>{{ `${text.changed} ${advice} ` }}</span>
+    <button v-if="!isBuilding" type="button" class="text-link" @click="reload">{{ text.reload }}</button>
   </p>
 </template>
 

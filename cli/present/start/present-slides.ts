@@ -166,7 +166,7 @@ async function present(context: Context, request: PresentRequest): Promise<void>
         labWorkspace,
         answers,
         progress: { open },
-        buildsNext: ['read', 'practice', 'phone', 'stills'],
+        buildsNext: shared === undefined ? ['read', 'practice', 'phone', 'stills'] : ['practice', 'read', 'stills'],
       },
       async (url, stopped) => {
         show(shared === undefined ? url : `${url}?key=${shared.key}`, 'press Ctrl+C to stop')
