@@ -12,6 +12,7 @@ import { hasPresenterToken, renewPresenterToken, presenterCookie } from './http/
 import { addressEntry, packageEntry, privateLabsEntry, roomPath } from './protocol/messages.ts'
 import { isLocalRequest } from './http/loopback-address.ts'
 import { slidesVersionName } from './protocol/presentation.ts'
+import { hasHandoutEntry } from './protocol/summary.ts'
 import { Room } from './session/room.ts'
 import { RejectedRequestError } from './http/parse-request.ts'
 import { createRouter, sendText } from './http/router.ts'
@@ -115,6 +116,7 @@ export class StageServer {
     ]
     if (this.#options.shared !== undefined) room.publishEntry(privateLabsEntry, true)
     room.publishEntry(packageEntry, packed !== undefined && existsSync(packed))
+    room.publishEntry(hasHandoutEntry, presented.handout === undefined ? null : true)
     room.publishEntry(slidesVersionName, presented.page?.version ?? null)
     const session: Session = { presented, room, audience, labs, network, end: () => cleanups.forEach((end) => end()) }
     this.#publishAddress(session)

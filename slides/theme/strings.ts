@@ -53,7 +53,8 @@ export const strings = {
     shortMinutes: (minutes: number) => `${minutes} min`,
     end: 'Thank you',
     endOfJourney: 'Thank you. Your node has its block',
-    takeHome: 'Open “Session summary” on your phone to download these slides and your answers.',
+    takeHome: (hasSlides = false) =>
+      `Open “Session summary” on your phone to download ${hasSlides ? 'these slides and ' : ''}your answers.`,
     timeUp: 'Time is up',
     back: (time: string) => `back at ${time}`,
     minutes: (minutes: number) => `${minutes} minutes`,

@@ -1,3 +1,8 @@
+import type { EntryName } from './entry-name.ts'
+
+/** True if the summaries will offer the slides as a PDF. Set by the server. */
+export const hasHandoutEntry: EntryName<boolean> = 'has handout'
+
 /** A participant's personal summary of the session. */
 export interface SessionSummary {
   /** The session's start date, such as 2026-12-21. */

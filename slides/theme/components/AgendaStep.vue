@@ -7,6 +7,7 @@ import { useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
 import { computed, watch } from 'vue'
 import { isolate } from '../../../shared/text-direction.ts'
 import { activityEntry, addressEntry, currentLabEntry, leaderboardEntry } from '../../../stage/protocol/messages.ts'
+import { hasHandoutEntry } from '../../../stage/protocol/summary.ts'
 import { labTrackEntry } from '../../../stage/protocol/lab-board.ts'
 import type { Step } from '../../../course/decks/workshops.ts'
 import { formatClock } from '../../../course/decks/timetable.ts'
@@ -93,7 +94,9 @@ const resumeTime = computed(() =>
   <section v-else class="agenda" :class="{ 'is-lab': lab, 'has-card': endsJourney }">
     <template v-if="step === undefined">
       <h1>{{ offersNextSteps ? strings.nextSteps.title : closingTitle }}</h1>
-      <div v-if="room.get(addressEntry)" class="take-home">{{ strings.agenda.takeHome }}</div>
+      <div v-if="room.get(addressEntry)" class="take-home">
+        {{ strings.agenda.takeHome(room.get(hasHandoutEntry)) }}
+      </div>
       <NextSteps v-if="offersNextSteps" />
       <NodeJourney v-else-if="endsJourney" stage="end" />
       <div v-if="hasControls && room.get(addressEntry)" class="agenda-buttons">
