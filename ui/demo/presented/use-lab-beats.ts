@@ -1,6 +1,7 @@
 import { computed, reactive, watch, type Ref } from 'vue'
 import { labEditedEntry } from '../../../stage/protocol/lab-board.ts'
 import type { Volunteer } from '../../../stage/protocol/messages.ts'
+import { tasksOf } from '../../labs/labs.ts'
 import { useSlide } from '../../page/host.ts'
 import type { Player } from '../../player/use-player.ts'
 import { room } from '../../room/room-state.ts'
@@ -15,8 +16,8 @@ export interface LabBeats {
   followBest(hasStarted: () => boolean): void
 }
 
-/** A lab's first task is a warm-up, so code that passes only that one does nothing visible in a network. */
-const minTasksPassed = 2
+/** The first of several core tasks is a warm-up, so code that passes only that one does nothing visible in a network. */
+const minTasksPassed = (lab = ''): number => (tasksOf(lab).filter(({ tier }) => tier === 'core').length === 1 ? 1 : 2)
 
 export function useLabBeats({ lab, problem }: Pick<Player, 'lab' | 'problem'>): LabBeats {
   const { isPresented, frontmatter } = useSlide()
@@ -29,7 +30,7 @@ export function useLabBeats({ lab, problem }: Pick<Player, 'lab' | 'problem'>): 
       const score = scoreOf(volunteer)
       return score === undefined || score.isBroken || failedIds.has(volunteer.id) ? 0 : score.passedInOrder
     }
-    const candidates = volunteers.value.filter((each) => passedInOrder(each) >= minTasksPassed)
+    const candidates = volunteers.value.filter((each) => passedInOrder(each) >= minTasksPassed(lab.value))
     return candidates.toSorted((a, b) => passedInOrder(b) - passedInOrder(a))[0]
   })
 

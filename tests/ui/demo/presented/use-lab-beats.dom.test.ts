@@ -10,7 +10,7 @@ import { joinRoom } from '../../support/room.ts'
 const lab = '03-gossip'
 const passes = (passedInOrder: number, isBroken = false) => ({ passedInOrder, taskCount: 10, isBroken })
 
-async function open(followsLab = true) {
+async function open(followsLab = true, lab = '03-gossip') {
   const { room, tell } = await joinRoom()
   mockSlide({ frontmatter: { followsLab } })
   const { useLabBeats } = await import('../../../../ui/demo/presented/use-lab-beats.ts')
@@ -109,4 +109,10 @@ test('sharing the latest save is a new choice', async () => {
   const first = room.get(shownCodeEntry)
   await list.get('select').setValue('share')
   expect(room.get(shownCodeEntry)).not.toEqual(first)
+})
+
+test('code that passes only the first task runs if that is the only core task', async () => {
+  const { send, running } = await open(true, '00-hello')
+  await send(passes(1))
+  expect(running()).not.toBe('nothing')
 })
