@@ -8,7 +8,8 @@ import { drawScreen, screenOf } from './check-screen.ts'
 import { LabChecker } from './lab-checker.ts'
 import { ProgressFile } from './progress.ts'
 import { resolveLab } from './resolve-lab.ts'
-import { resolveSession, suggestResubmitting, type LabSession, type RoomOptions } from './room.ts'
+import { suggestResubmitting } from './report-progress.ts'
+import { resolveSession, type LabSession, type RoomOptions } from './room.ts'
 import { sendLabWork } from './upload.ts'
 
 export interface CheckOptions extends RoomOptions {

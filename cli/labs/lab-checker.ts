@@ -20,7 +20,7 @@ import { useLanguage } from './languages/use-language.ts'
 import { changedLabLines, fileToEdit, findChangedLabs, passesCore } from './next-step.ts'
 import { outdatedPasses, trackDigest } from './outdated.ts'
 import { ProgressFile } from './progress.ts'
-import { reportProgress } from './room.ts'
+import { reportProgress } from './report-progress.ts'
 import { withFuzzer } from '../grading/lab/with-fuzzer.ts'
 import { describeRecovery } from './deleted-files.ts'
 

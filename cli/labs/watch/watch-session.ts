@@ -6,7 +6,8 @@ import { LabReporter, type CheckResult, type ReporterStatus } from '../../../sta
 import type { Manifest } from '../../grading/lab/manifest.ts'
 import type { Output } from '../../shared/output.ts'
 import { trackChecks } from '../checks-digest.ts'
-import { suggestResubmitting, type LabSession } from '../room.ts'
+import { suggestResubmitting } from '../report-progress.ts'
+import type { LabSession } from '../room.ts'
 
 const prompts = [
   ['name', 'Your name: '],
