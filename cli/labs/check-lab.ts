@@ -1,4 +1,3 @@
-import type { LabWorkReceipt } from '../../stage/protocol/messages.ts'
 import { passedTasks } from '../grading/report.ts'
 import { exitOnSignals } from '../shared/batch/stop-signals.ts'
 import type { Context } from '../shared/context.ts'
@@ -10,15 +9,11 @@ import { ProgressFile } from './progress.ts'
 import { resolveLab } from './resolve-lab.ts'
 import { suggestResubmitting } from './report-progress.ts'
 import { resolveSession, type LabSession, type RoomOptions } from './room.ts'
-import { sendLabWork } from './upload.ts'
 
 export interface CheckOptions extends RoomOptions {
   /** The language to switch to. */
   readonly lang?: string
 }
-
-/** We ask while the check runs, so an unreachable server rarely delays it. */
-const receiptTimeoutMs = 2000
 
 /** Implements `peerlab lab check`, which explains the first failing task and reports the result in the exit code. */
 export async function checkLab(
@@ -30,11 +25,10 @@ export async function checkLab(
   const session = resolveSession(options)
   const checker = LabChecker.open(out, resolveLab(lab, new ProgressFile()), options.lang)
   if (lab === undefined) checker.noteChangedLabs()
-  const receipt = session && sendLabWork(session, { lab: checker.manifest.id }, receiptTimeoutMs).catch(() => undefined)
   try {
     const onChange = (): void => out.line(drawScreen(screenOf(checker, out), out, plain))
     await checker.check({ signal: new AbortController().signal, isWatching: false, onChange })
-    if (session !== undefined) await compareWithSession(out, session, await receipt, checker)
+    if (session !== undefined) await compareWithSession(out, session, checker)
     const hasPassed = checker.state.report?.tasks.every(({ status }) => status === 'passed')
     process.exitCode = hasPassed ? exitCodes.done : exitCodes.checksFailed
   } finally {
@@ -42,12 +36,9 @@ export async function checkLab(
   }
 }
 
-async function compareWithSession(
-  out: Output,
-  session: LabSession,
-  receipt: LabWorkReceipt | undefined,
-  { manifest, state }: LabChecker,
-): Promise<void> {
+async function compareWithSession(out: Output, session: LabSession, checker: LabChecker): Promise<void> {
+  const { manifest, state } = checker
+  const receipt = await checker.receipt
   if (receipt === undefined) return
   const { trackChecks } = await import('./checks-digest.ts')
   const tasksPassed = passedTasks(state.report ?? { tasks: [] }).length

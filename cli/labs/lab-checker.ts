@@ -72,6 +72,8 @@ export class LabChecker {
   reference: ReferenceResult | undefined
   /** Available in `lab watch`, once the core tasks have passed. */
   hasFuzzer: boolean | undefined
+  /** The session's response to the latest check that had no `onResult`. */
+  receipt: ReturnType<typeof reportProgress> | undefined
   #changedLabs: readonly Manifest[] = []
   readonly #out: Output
   readonly #grader = new Grader()
@@ -213,7 +215,7 @@ export class LabChecker {
     })
     const hasLoaded = (): boolean => this.state.verdicts.length > 0
     if (onResult === undefined)
-      reportProgress(
+      this.receipt = reportProgress(
         manifest.id,
         grading.then((report) => (signal.aborted ? undefined : this.#toResult(report))),
       )

@@ -34,12 +34,15 @@ describe('lab check', () => {
     const requestMethods = {
       flushHeaders: () => {},
       destroy: () => sent.push('nothing'),
-      end: (text: string) => sent.push(JSON.parse(text)),
+      setTimeout: () => {},
+      end(text: string) {
+        sent.push(JSON.parse(text))
+        this.emit('error', new Error('reset'))
+      },
     }
     replace(http, {
       request: () => Object.assign(new EventEmitter(), { socket: { readyState: 'open' }, ...requestMethods }),
     })
-    replace(globalThis, { fetch: () => Promise.reject(new Error('unreachable')) })
     writeFileSync(join(workspace, 'labs', 'ping', 'ping.ts'), '// saved')
     let found = failing('reply')
     fakeGrader(() => found)

@@ -34,7 +34,7 @@ test('`lab send` and `lab check` report progress to the workshop session, and ig
   await presenter.until((track) => track?.tasksPassed === 1, labTrackEntry('00-hello'))
   await room.close()
   // Reporting progress after the server has stopped must not cause an unhandled rejection.
-  reportProgress('00-hello', Promise.resolve({ passed: ['answer'] }))
+  expect(await reportProgress('00-hello', Promise.resolve({ passed: ['answer'] }))).toBeUndefined()
   await expect(fetch(room.url)).rejects.toThrow('fetch failed')
 })
 

@@ -78,8 +78,7 @@ describe('onSave', () => {
 
 it("a failed check causes no unhandled rejection when there's no workshop session", async () => {
   // Vitest fails the run if a rejection is unhandled.
-  reportProgress('00-hello', Promise.reject(new Error('broken down')))
-  await Promise.resolve()
+  expect(await reportProgress('00-hello', Promise.reject(new Error('broken down')))).toBeUndefined()
 })
 
 describe('keyboard input', () => {
