@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { codeFile } from '../../compiler/labs/source-rules.ts'
 import { practicePath } from '../../stage/protocol/messages.ts'
 import { foldersOf, isFetchedLab } from '../grading/lab/lab-folders.ts'
 import type { Manifest } from '../grading/lab/manifest.ts'
@@ -12,14 +13,18 @@ import { contentId } from './workspace/sync-files.ts'
 
 /** The digest is the same for an author's lab and for its handout. It's undefined if a file is unreadable. */
 export function digestOfChecks(manifest: Manifest): string | undefined {
-  const { id, revision = 1, exports, tasks } = manifest
+  const { id, revision = 1, exports, starter, tasks } = manifest
   const isBuiltIn = foldersOf(id).root === projectRoot
   try {
     const files = isBuiltIn
       ? readContract(id)
-      : addCheckFiles(new Map(), [manifest], { includesSlides: false, includesSolutions: false })
-    const contents = Array.from(files, ([path, content]) => `${path} ${contentId(content)}`).sort()
-    const lab = [revision, exports, tasks.map((task) => [task.id, task.points, task.tier])]
+      : addCheckFiles(new Map(), [manifest], { includesSlides: false, includesSolutions: false, omitsNotes: true })
+    const contents = [...files]
+      .filter(([path]) => codeFile.test(path))
+      .map(([path, content]) => `${path} ${contentId(content)}`)
+      .sort()
+    // An author's checks may import the starter's files.
+    const lab = [revision, exports, isBuiltIn ? {} : starter, tasks.map((task) => [task.id, task.points, task.tier])]
     return `${isBuiltIn ? 'built-in' : 'module'}:${hash('sha256', JSON.stringify([lab, contents])).slice(0, 16)}`
   } catch {
     return undefined

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import * as v from 'valibot'
-import { safeFileName } from '../../../course/labs/submission/helper-files.ts'
+import { isPlainPath, safeFileName } from '../../../course/labs/submission/helper-files.ts'
 import { safeLine } from '../../../shared/safe-text.ts'
 import { labFilesPath, type LabFiles } from '../../../stage/protocol/lab-files.ts'
 import { foldersOf, isFetchedLab } from '../../grading/lab/lab-folders.ts'
@@ -27,9 +27,6 @@ export interface FetchOptions {
 
 /** A server that has just started is still testing the files. */
 const fetchTimeoutMs = 180_000
-
-/** We're about to create these paths, so none may leave its directory or be hidden. */
-const isPlainPath = (path: string): boolean => path.split('/').every((name) => safeFileName.test(name))
 
 const labFilesSchema = v.object({
   labs: v.array(v.pipe(v.string(), v.regex(safeFileName))),

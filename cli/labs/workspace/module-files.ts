@@ -25,6 +25,8 @@ export interface Selection {
   readonly includesSlides: boolean
   /** Copies the files as they are, including any solution that they import. */
   readonly includesSolutions: boolean
+  /** Leaves out the comments in Markdown, which are speaker notes, and the files that only they refer to. */
+  readonly omitsNotes?: boolean
 }
 
 const placeholderNote = (lab: string): string =>
@@ -41,11 +43,8 @@ export function moduleFiles(manifests: readonly Manifest[], selection: Selection
 }
 
 /** Adds the labs' checks, their scenarios, any slides, and whatever those refer to. */
-export function addCheckFiles(
-  files: ModuleFiles,
-  manifests: readonly Manifest[],
-  { includesSlides, includesSolutions }: Selection,
-): ModuleFiles {
+export function addCheckFiles(files: ModuleFiles, manifests: readonly Manifest[], selection: Selection): ModuleFiles {
+  const { includesSlides, includesSolutions } = selection
   const { root } = foldersOf(manifests[0]!.id)
   const placeholders = includesSolutions ? new Map<string, Placeholder>() : placeholdersIn(root)
   const scenarios = filesIn(root, 'scenarios').filter((path) => /^scenarios\/[^/]+\.ts$/.test(path))
@@ -60,7 +59,7 @@ export function addCheckFiles(
   for (const path of pending) {
     if (files.has(path)) continue
     const placeholder = placeholders.get(path)
-    const content = placeholder?.read() ?? readContent(root, path, includesSolutions)
+    const content = placeholder?.read() ?? readContent(root, path, selection)
     const destination = placeholder?.path ?? path
     if (typeof content !== 'string') {
       files.set(path, content)
@@ -118,11 +117,12 @@ function placeholdersIn(root: string): Map<string, Placeholder> {
   )
 }
 
-function readContent(root: string, path: string, includesSolutions: boolean): string | Uint8Array {
+function readContent(root: string, path: string, { includesSolutions, omitsNotes }: Selection): string | Uint8Array {
   const bytes = readBytes(join(root, path), fileKinds.asset)
   if (!textFile.test(path)) return bytes
   const { text } = decodeText(bytes, path)
-  return includesSolutions ? withoutMarkers(text) : (generateStarter(text, path) ?? text)
+  const shown = includesSolutions ? withoutMarkers(text) : (generateStarter(text, path) ?? text)
+  return omitsNotes && path.endsWith('.md') ? shown.replaceAll(/<!--[^]*?-->/g, '') : shown
 }
 
 function namesScenario(text: string, id: string): boolean {

@@ -1,3 +1,4 @@
+import { isPlainPath } from '../../../course/labs/submission/helper-files.ts'
 import type { LabFiles } from '../../../stage/protocol/lab-files.ts'
 import { prepareHandout } from '../../class/handout/handout.ts'
 import { foldersOf } from '../../grading/lab/lab-folders.ts'
@@ -6,7 +7,7 @@ import { withoutAnswers } from '../../labs/withhold-answers.ts'
 import { taskFile } from '../../labs/workspace/workspace-files.ts'
 import type { ModuleFiles } from '../../labs/workspace/module-files.ts'
 import { messageOf } from '../../../shared/contain.ts'
-import { CliError } from '../../shared/failure.ts'
+import { CliError, UsageError } from '../../shared/failure.ts'
 import { projectRoot } from '../../shared/project.ts'
 
 export type HandoutResult = Pick<LabFiles, 'files'> | { readonly problem: string }
@@ -16,7 +17,7 @@ export function handOutLabs(labs: readonly string[], { answers }: { readonly ans
   const manifests = readManifestsFor(labs).filter(({ id }) => foldersOf(id).root !== projectRoot)
   try {
     const files = [...selectFiles(manifests), ...manifests.flatMap(taskFile)].map(([path, content]) => {
-      const shown = withoutNotes(path, answers ? content : withoutAnswers(path, content))
+      const shown = answers ? content : withoutAnswers(path, content)
       return [path, Buffer.from(shown).toBase64()] as const
     })
     return { files: Object.fromEntries(files) }
@@ -27,15 +28,17 @@ export function handOutLabs(labs: readonly string[], { answers }: { readonly ans
 
 /** A debrief may show the solution on purpose, and the lab works without the slides. */
 function selectFiles(manifests: readonly Manifest[]): ModuleFiles {
-  const options = { includesSolutions: false, hasOverride: false }
   try {
-    return prepareHandout(manifests, { ...options, includesSlides: true }).files
+    return prepareFiles(manifests, true)
   } catch {
-    return prepareHandout(manifests, { ...options, includesSlides: false }).files
+    return prepareFiles(manifests, false)
   }
 }
 
-/** A session shows the speaker notes only to the presenter. */
-function withoutNotes(path: string, content: string | Uint8Array): string | Uint8Array {
-  return /^slides\/.*\.md$/.test(path) ? String(content).replaceAll(/<!--[^]*?-->/g, '') : content
+function prepareFiles(manifests: readonly Manifest[], includesSlides: boolean): ModuleFiles {
+  const options = { includesSlides, includesSolutions: false, omitsNotes: true, hasOverride: false }
+  const { files } = prepareHandout(manifests, options)
+  const invalid = files.keys().find((path) => !isPlainPath(path))
+  if (invalid !== undefined) throw new UsageError(`"${invalid}" isn't a valid path on every system.`, 'Rename it.')
+  return files
 }

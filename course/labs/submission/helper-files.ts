@@ -82,13 +82,12 @@ export function isHelperPath(path: string): boolean {
   return isSafePath(path) && codeFile.test(path) && !isTestFile(foldCase(path)) && !reserved.test(foldCase(path))
 }
 
+/** Whether a relative path stays inside its directory, and has only names that match {@link safeFileName}. */
+export const isPlainPath = (path: string): boolean => path.split('/').every((name) => safeFileName.test(name))
+
 /** The path comes from the student's code, and we're about to create it. */
 export function isSafePath(path: string): boolean {
   const names = path.split('/')
   const collidesWithFile = names.slice(0, -1).some((name) => codeFile.test(foldCase(name)))
-  return (
-    new TextEncoder().encode(path).length <= maxPathBytes &&
-    names.every((name) => safeFileName.test(name)) &&
-    !collidesWithFile
-  )
+  return new TextEncoder().encode(path).length <= maxPathBytes && isPlainPath(path) && !collidesWithFile
 }

@@ -51,7 +51,12 @@ beforeAll(async () => {
   original = createWorkspace()
   await original.run('module', 'new', 'relays')
   original.write('plan.yaml', 'agenda:\n  - lab: 03-gossip\n  - lab: relays\n')
-  original.write('slides/relays/slides.md', `${original.read('slides/relays/slides.md')}\n<!-- Tell the joke. -->\n`)
+  original.write(
+    'slides/relays/slides.md',
+    `${original.read('slides/relays/slides.md')}\n<!-- Tell the joke from ../../private/jokes.md -->\n`,
+  )
+  original.write('private/jokes.md', 'Tell the joke slowly.')
+  original.write('scenarios/relays.ts', `${original.read('scenarios/relays.ts')}// See ../slides/relays/slides.md\n`)
   original.write(
     'labs/relays/tasks.md',
     `${original.read('labs/relays/tasks.md')}\n### Answer\n\n\`\`\`ts\nconst theAnswer = 42\n\`\`\`\n`,
@@ -129,6 +134,20 @@ test("a lab of the participant's own with the same name keeps its files", async 
   for (const lab of ['03-gossip', '03-gossip-challenge']) rmSync(join(ada.dir, 'labs', lab), { recursive: true })
   expect(ada.list().map(ada.read)).toEqual(before)
 })
+
+test.skipIf(process.platform === 'win32')(
+  'a file name that Windows refuses costs the slides, or gets a warning',
+  async () => {
+    const host = createWorkspace(original.dir)
+    host.write('slides/relays/why?.txt', '')
+    const { session } = await serve(host)
+    expect((await createWorkspace().run('lab', 'fetch', '--yes', ...session)).code).toBe(0)
+    host.write('labs/relays/contract/why?.txt', '')
+    expect((await host.run('plan', 'show', 'plan.yaml')).stderr).toContain(
+      '"labs/relays/contract/why?.txt" isn\'t a valid path',
+    )
+  },
+)
 
 test("a lab that would give away its solution isn't sent, and the presenter hears why beforehand", async () => {
   const host = createWorkspace(original.dir)
