@@ -1,7 +1,7 @@
 import { availableParallelism, totalmem } from 'node:os'
 
-/** Who is waiting for a job, most urgent first. The board's jobs fill it in before anyone asks. */
-const priorities = ['presenter', 'participant', 'board', 'score'] as const
+/** Who is waiting for a job, most urgent first. The arena is on the projector, and the board is filled in before anyone asks. */
+const priorities = ['presenter', 'participant', 'arena', 'board', 'score'] as const
 export type Priority = (typeof priorities)[number]
 
 /** The presenter and the participants each have a slot of their own, so that a long job can't keep them waiting. */

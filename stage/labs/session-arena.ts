@@ -84,6 +84,7 @@ export class SessionArena {
   remove(lab: string, from: string, files: SubmittedFiles): void {
     if (!isDeepStrictEqual(this.#players(lab).get(from), files)) return
     this.#players(lab).delete(from)
+    this.#store.table(standingsTable).delete(lab)
     this.#games.get(lab)?.job?.cancel()
     this.#scheduleRun(lab)
   }
@@ -123,7 +124,7 @@ export class SessionArena {
         this.#publishState(lab, game)
         const players = Array.from(this.#players(lab), ([from, files]) => ({ name: this.#nameOf(from), files }))
         game.names = this.#namesIn(lab)
-        game.job = this.#queue.add({ priority: 'board', owner: this, slots: arenaSlots }, (context) =>
+        game.job = this.#queue.add({ priority: 'arena', owner: this, slots: arenaSlots }, (context) =>
           this.#arena!.play(lab, players, seeds, context),
         )
         try {

@@ -12,6 +12,7 @@ import { patchedSolution } from '../../labs/starter/solution-text.ts'
 import { writeUpload } from '../workers/write-upload.ts'
 import { toPreview } from './code-preview.ts'
 
+const totalTimeoutMs = 60_000
 const grader = new Grader({ concurrency: 1 })
 const mistakeRuns = new Map<string, TaskVerdict | undefined>()
 
@@ -66,6 +67,7 @@ async function findFirstFailure(manifest: Manifest, files: SubmittedFiles): Prom
     diagrams: true,
     stopOnSandboxLoss: true,
     timeout: callTimeoutMs,
+    totalTimeout: totalTimeoutMs,
     signal: found.signal,
     onVerdict: (verdict) => {
       if (verdict.status === 'passed') return

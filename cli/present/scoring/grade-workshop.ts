@@ -2,6 +2,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { fullLine } from '../../../shared/safe-text.ts'
+import { backgroundSlots } from '../../../stage/labs/job-queue.ts'
 import { describePerson } from '../../../stage/protocol/submissions.ts'
 import { lockResults } from '../../class/edit-class.ts'
 import { gradeClass } from '../../class/grade-class.ts'
@@ -53,6 +54,8 @@ export async function gradeWorkshop(
     timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
     // Otherwise, one version that's only commented-out code would withhold its owner's grade.
     anyway: true,
+    // The session may still be running.
+    jobs: String(backgroundSlots),
   }
   const plan = await planGrading(request, Date.now(), { createGrader: cachedGrader })
   requireOwners(plan)

@@ -23,7 +23,7 @@ export function shareLabs(
   context: Context,
   workers: WorkerPool,
   { all, added, answers, signal }: ShareOptions,
-): Pick<StageOptions, 'labs' | 'labFiles' | 'scoreSubmission' | 'previewCode'> {
+): Pick<StageOptions, 'labs' | 'labFiles' | 'scoreSubmission' | 'previewCode' | 'findExample'> {
   const labs = new Map(
     readManifests().map((lab) => [lab.id, { ...lab, checks: digestOfChecks(lab), isFetched: added.includes(lab.id) }]),
   )
@@ -38,14 +38,18 @@ export function shareLabs(
       return { labs: all, files: result.files }
     })
 
-  const isEdited = (id: string): boolean => digestOfChecks(findManifest(id)) !== labs.get(id)?.checks
-  const unedited = new Set(added)
-  const warnAboutEdits = contain("read your labs' checks", () => {
-    for (const id of unedited.values().filter(isEdited)) {
-      unedited.delete(id)
-      context.err.line(`You've changed the checks of ${id}. To give them to the participants, restart this command.`)
-    }
-  })
+  const reported = new Set<string>()
+  /** Tells the presenter the first time that it's true. */
+  function isEdited(id: string): boolean {
+    if (digestOfChecks(findManifest(id)) === labs.get(id)?.checks) return false
+    if (!reported.has(id))
+      context.err.line(
+        `You've changed the lab ${id}. Restart this command to give it to the participants, and to score it.`,
+      )
+    reported.add(id)
+    return true
+  }
+  const warnAboutEdits = contain("read your labs' checks", () => added.forEach(isEdited))
   const timer = setInterval(warnAboutEdits, editPollIntervalMs).unref()
   signal.addEventListener('abort', () => clearInterval(timer))
 
@@ -58,11 +62,12 @@ export function shareLabs(
     }
     throw new RejectedRequestError("The presenter is changing this lab's checks, and has to restart Peerlab first.")
   }
-  const { scoreSubmission, previewCode } = labServices(workers)
+  const { scoreSubmission, previewCode, findExample } = labServices(workers)
   return {
     labs,
     labFiles: () => labFiles,
     scoreSubmission: (version, job) => unlessEdited(version.lab, () => scoreSubmission(version, job)),
     previewCode: (id, files, job) => unlessEdited(id, () => previewCode(id, files, job)),
+    findExample: (id, failure, job) => unlessEdited(id, () => findExample(id, failure, job)),
   }
 }
