@@ -2,3 +2,5 @@
 export function labFor(): never {
   throw new Error("Labs aren't available in embedded demos.")
 }
+
+export const tasksOf = (): readonly never[] => []
